@@ -2,7 +2,9 @@
 #include "tests/gui/typing_window.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
+#include "ui/pages/compose/history/request_history.h"
 #include "ui/pages/compose/request/tab_controller.h"
+#include "ui/pages/compose/response/response_panel.h"
 #include <QDateTime>
 #include <QFileDialog>
 #include <QSignalSpy>
@@ -231,6 +233,42 @@ TEST_F(RestartedTabs, ClosingAsksWhileATabCannotBeSaved) {
     EXPECT_TRUE(m_running->mayClose());
     restart();
     EXPECT_EQ(entered("topics[0].name"), "unsaved");
+}
+
+TEST_F(RestartedTabs, EachShowsItsOwnLastResponseWhileTheHistoryHasIt) {
+    const auto isShowing = [this](const std::shared_ptr<const Exchange>& sent) {
+        const TabResponse* shown = page().tab().response();
+        return shown != nullptr && *shown->result.exchange->response == *sent->response &&
+               page().response().isShowing(*shown->result.exchange);
+    };
+    restart();
+    QSignalSpy connected(m_running.get(), &MainWindow::connected);
+    m_running->connectTo(fixtureBootstrap());
+    ASSERT_TRUE(waitUntil([&] { return !connected.isEmpty() && page().history().file() != nullptr; }));
+    std::vector<std::shared_ptr<const Exchange>> sent;
+    for (const int version : {8, 9}) {
+        page().tabs().addNew();
+        page().setVersion(version);
+        page().sendNow(false);
+        ASSERT_TRUE(waitUntil([this] { return page().tab().response() != nullptr; }));
+        sent.push_back(page().tab().response()->result.exchange);
+    }
+    page().tabs().duplicate();
+    restart();
+    EXPECT_FALSE(page().tab().lastResponse()) << "a copy has sent nothing";
+    page().tabs().step(-1);
+    ASSERT_TRUE(waitUntil([&] { return isShowing(sent.back()); }));
+    EXPECT_TRUE(page().response().isOfEarlierRequest());
+    EXPECT_THAT(page().response().outcome().nextStep().toStdString(), HasSubstr("Sent on "));
+
+    // The other tab was not shown in this run.
+    restart();
+    page().tabs().step(-1);
+    ASSERT_TRUE(waitUntil([&] { return isShowing(sent.front()); }));
+    ASSERT_TRUE(page().history().file()->clear());
+    restart();
+    EXPECT_TRUE(waitUntil([this] { return page().tab().placeholder.endsWith(u"is no longer in the history."); }));
+    EXPECT_TRUE(page().tab().responses.empty());
 }
 
 TEST_F(RestartedTabs, StepsStayInOneTab) {

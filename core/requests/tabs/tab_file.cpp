@@ -82,6 +82,10 @@ std::string lineOfTab(const StoredTab& tab) {
     if (tab.step > 0) {
         optional += fmt::format(R"("step":{},"hidden":{},)", tab.step, tab.isHiddenStep);
     }
+    if (const auto& last = tab.lastResponse) {
+        optional += fmt::format(R"("lastResponse":{{"sentMs":{},"exchange":{},"broker":{}}},)", last->sentMs, last->id,
+                                quoted(last->broker));
+    }
     const ComposedRequest& request = *tab.request;
     return fmt::format(
         R"({{"subject":{},"target":{},"pieces":{},"skipApiVersions":{},"timeoutMs":{},"example":{},"preview":{},{})",
@@ -119,6 +123,10 @@ Result<StoredTab> tabOfLine(const CommentedJson& line, const SchemaRegistry& reg
         }
         if (const std::string path = text("file.path"); !path.empty()) {
             tab.link = {path, static_cast<std::uint32_t>(tabNumber(line, "file.checksum")), flag("file.edited")};
+        }
+        if (const std::int64_t sentMs = tabNumber(line, "lastResponse.sentMs"); sentMs > 0) {
+            tab.lastResponse = {sentMs, static_cast<std::uint64_t>(tabNumber(line, "lastResponse.exchange")),
+                                text("lastResponse.broker")};
         }
         for (std::size_t i = 0; i < elementCount(line, "expect"); ++i) {
             tab.assertions.push_back(text(fmt::format("expect[{}]", i)));

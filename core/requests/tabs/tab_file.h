@@ -16,6 +16,7 @@ namespace brokerscope {
 // "omitted":true; "file":{"path":…,"checksum":…,"edited":false} if it belongs to a request file; and "step":1 with
 // "hidden":true or false if it is one of several steps that share a tab. Those follow each other, numbered from 1.
 // The tab of a response has "original":{"version":12,"base64":"AAAA…"}.
+// "lastResponse":{"sentMs":…,"exchange":…,"broker":…} refers to an exchange of the history.
 
 // The reason of the input that stands for a secret. It is stored, and only entering a value removes that input.
 inline constexpr std::string_view kOmittedSecretReason = "Secrets are not stored. Enter it again.";
@@ -41,6 +42,15 @@ struct OriginalResponse {
     int version = -1;
 };
 
+// An exchange that a tab has sent. The three values identify it in the history.
+struct StoredExchange {
+    std::int64_t sentMs = 0;  // since 1970
+    std::uint64_t id = 0;     // in the run that sent it
+    std::string broker;       // host:port
+
+    bool operator==(const StoredExchange&) const = default;
+};
+
 struct StoredTab {
     std::shared_ptr<const ComposedRequest> request;  // with header and body
     std::string subject;                             // for its title
@@ -51,9 +61,10 @@ struct StoredTab {
     std::vector<StoredInput> inputs = {};
     bool hasOmissions = false;  // a secret, or input that may hold one, was left out
     std::optional<StoredLink> link = {};
-    int step = 0;               // 0: it is not one of several
-    bool isHiddenStep = false;  // its tab shows another one
+    int step = 0;                                   // 0: it is not one of several
+    bool isHiddenStep = false;                      // its tab shows another one
     std::optional<OriginalResponse> original = {};  // set: `request` has a response
+    std::optional<StoredExchange> lastResponse = {};
 };
 
 struct StoredTabs {

@@ -14,6 +14,7 @@
 #include "ui/pages/compose/conversation/produce_launcher.h"
 #include "ui/pages/compose/history/history_panel.h"
 #include "ui/pages/compose/history/request_history.h"
+#include "ui/pages/compose/last_responses.h"
 #include "ui/pages/compose/request/compose_header.h"
 #include "ui/pages/compose/request/input_guard.h"
 #include "ui/pages/compose/request/request_pane.h"
@@ -152,6 +153,10 @@ void ComposeController::addRequestActions() {
 
 void ComposeController::addTabActions() {
     TabController& tabs = m_page->tabs();
+    new LastResponses(m_page->current(), tabs, m_page->history(), m_page);
+    connect(m_page, &ComposePage::answered, &tabs.store(), &TabStore::noteChange);
+    connect(&m_page->opener(), &ExchangeOpener::topicIdsOutdated, &m_page->notices(),
+            &RequestNotices::offerToDropTopicIds);
     on(ActionId::NewTab, [&tabs] { tabs.addNew(); });
     on(ActionId::ReopenTab, [&tabs] { tabs.reopen(); });
     whenShown(ActionId::DuplicateTab, [&tabs] { tabs.duplicate(); });
@@ -208,6 +213,8 @@ void ComposeController::addCollectionActions() {
         m_page->collectionInSight().addExchanges(
             {QStringLiteral("traffic"), all->size(), [all](std::size_t position) { return (*all)[position]; }, isLive});
     };
+    connect(&m_page->conversation(), &ConversationPanel::collectionCreated, this,
+            [this](const CollectionTemplate& created) { m_page->collectionInSight().addTemplate(created); });
     connect(&m_page->historyPanel(), &HistoryPanel::saveRequested, this,
             [this](const ExchangeSelection& selection) { m_page->collectionInSight().addExchanges(selection); });
     on(ActionId::ShowHistory, [this] { m_page->showHistory(); });

@@ -186,8 +186,6 @@ void ComposePage::setUpConnections() {
     connect(m_conversation, &ConversationPanel::responded, m_apis, &ApiPanel::markResponse);
     connect(m_conversation, &ConversationPanel::cleared, m_apis, &ApiPanel::clearMarks);
     connect(m_conversation, &ConversationPanel::cleared, this, [this] { showResponse(); });
-    connect(m_conversation, &ConversationPanel::collectionCreated, this,
-            [this](const CollectionTemplate& created) { collectionInSight().addTemplate(created); });
     connect(m_tools, &RequestTools::conversationSaveRequested, m_conversation, &ConversationPanel::saveAsCollection);
     connect(m_apis, &ApiPanel::apiChosen, this, &ComposePage::chooseApi);
     connect(m_apis, &ApiPanel::apiClicked, &m_conversation->joinBar(), &JoinBar::focusGroup);
@@ -237,7 +235,7 @@ void ComposePage::setCluster(const ClusterView& view) {
     m_historyPanel->setCluster(view.snapshot);
     m_apis->setVersions(view.versions.get());
     m_header->setCluster(view);
-    m_response->setNames(m_current.names());
+    m_response->setNames(tab().responseNames(m_current.names()));
     m_draft.setNames(m_current.names());
     if (view.versions && !wasKnown && !m_sender.isCorrelationIdUsed()) {
         m_sender.renewHeader();  // the profile's client id
@@ -324,6 +322,7 @@ void ComposePage::askBeforeClosing(const SharedTab& edited) {
 }
 
 void ComposePage::showResponse(bool isNew) {
+    m_response->setNames(tab().responseNames(m_current.names()));
     m_response->showTab(tab(), m_tabs->bar(), isNew);
     m_assertions->refresh(isNew);
     showAge();

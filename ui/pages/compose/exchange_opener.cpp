@@ -1,6 +1,8 @@
 #include "ui/pages/compose/exchange_opener.h"
 
+#include "core/exchange/brokers/named_topic_ids.h"
 #include "core/exchange/exchange_annotation.h"
+#include "core/exchange/topic_names.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/compose/request/tab_controller.h"
 #include "ui/parts/exchanges/exchange_texts.h"
@@ -9,7 +11,8 @@
 namespace brokerscope {
 namespace {
 
-ComposedRequest requestOfExchange(const Exchange& exchange, const OpenedRequest& opened, const std::string& target) {
+ComposedRequest requestOfExchange(const Exchange& exchange, const OpenedRequest& opened, const std::string& target,
+                                  bool addsNames) {
     ComposedRequest request;
     request.apiKey = exchange.apiKey.value_or(-1);
     request.target = target.empty() ? "auto" : target;
@@ -18,6 +21,9 @@ ComposedRequest requestOfExchange(const Exchange& exchange, const OpenedRequest&
         request.version = opened.tree->layouts.back()->version;
         request.header = std::move(opened.drafts->header);
         request.body = std::move(opened.drafts->body);
+        if (const auto& names = exchange.topicNames; names != nullptr && addsNames) {
+            addTopicNames(request.body->root, [&names](const Uuid& id) { return names->name(id).value_or(""); });
+        }
     } else {
         request.raw = *opened.tree->bytes;
     }
@@ -34,7 +40,9 @@ ExchangeOpener::ExchangeOpener(CurrentTab& current, TabController& tabs, Message
 void ExchangeOpener::openExchange(const std::shared_ptr<const Exchange>& exchange) {
     openFrame(exchange, {}, [this, exchange](const OpenedRequest& opened) {
         if (opened.response != nullptr) {
-            showOriginal(exchange, opened, true);
+            const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
+            m_current.showResponse(
+                {.result = {exchange, opened.tree, opened.response, broker, {}, {}}, .isCaptured = true});
         } else {
             m_current.showPlaceholder(
                 tr("Request loaded from %1. Edit it or send it again.").arg(wallTimeText(*exchange)));
@@ -44,13 +52,6 @@ void ExchangeOpener::openExchange(const std::shared_ptr<const Exchange>& exchang
                                    tr("Enter them, or turn on Show secrets in Traffic and reopen the request."));
         }
     });
-}
-
-void ExchangeOpener::showOriginal(const std::shared_ptr<const Exchange>& exchange, const OpenedRequest& opened,
-                                  bool isCaptured) {
-    const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
-    m_current.showResponse(
-        {.result = {exchange, opened.tree, opened.response, broker, {}, {}}, .isCaptured = isCaptured});
 }
 
 void ExchangeOpener::openPausedExchange(const std::shared_ptr<const Exchange>& exchange) {
@@ -63,14 +64,18 @@ void ExchangeOpener::openPausedExchange(const std::shared_ptr<const Exchange>& e
 void ExchangeOpener::restoreExchange(const std::shared_ptr<const Exchange>& exchange, bool isMasked) {
     // Only here: the target of somebody's recording is of another cluster.
     const std::string target = exchange->annotation != nullptr ? exchange->annotation->target : std::string();
-    openFrame(exchange, target, [this, exchange, isMasked](const OpenedRequest& opened) {
-        showOriginal(exchange, opened, false);
+    const auto show = [this, exchange, isMasked](const OpenedRequest& opened) {
+        m_current.showResponse(historyResponse(exchange, opened.tree, opened.response));
+        if (m_current.cluster().snapshot != nullptr) {
+            Q_EMIT topicIdsOutdated();
+        }
         if (isMasked) {
             m_messages.showMessage(StatusKind::Warning,
                                    tr("The history does not store secrets. They are masked with * in this request."),
                                    tr("Enter them again before sending."));
         }
-    });
+    };
+    openFrame(exchange, target, show, true);
 }
 
 void ExchangeOpener::sendAgain(const std::shared_ptr<const Exchange>& exchange, bool toItsBroker) {
@@ -87,7 +92,7 @@ void ExchangeOpener::sendAgain(const std::shared_ptr<const Exchange>& exchange, 
 }
 
 void ExchangeOpener::openFrame(const std::shared_ptr<const Exchange>& exchange, const std::string& target,
-                               std::function<void(const OpenedRequest& opened)> then) {
+                               std::function<void(const OpenedRequest& opened)> then, bool addsNames) {
     if (!exchange->request) {
         Q_EMIT failed(rebuiltText(*exchange).isEmpty() ? tr("This exchange has a response but no request.")
                                                        : tr("The log has no body for this request."));
@@ -95,11 +100,11 @@ void ExchangeOpener::openFrame(const std::shared_ptr<const Exchange>& exchange, 
     }
     m_opening = exchange;
     whenDone(openRequest(m_current.context(), exchange), this,
-             [this, exchange, target, then = std::move(then)](const OpenedRequest& opened) {
+             [this, exchange, target, addsNames, then = std::move(then)](const OpenedRequest& opened) {
                  if (m_opening != exchange) {
                      return;  // something else has been chosen meanwhile
                  }
-                 m_tabs.openComposed(requestOfExchange(*exchange, opened, target), {});
+                 m_tabs.openComposed(requestOfExchange(*exchange, opened, target, addsNames), {});
                  then(opened);
                  if (const QString rebuilt = rebuiltText(*exchange); !rebuilt.isEmpty()) {
                      m_messages.showMessage(

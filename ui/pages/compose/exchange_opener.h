@@ -27,11 +27,11 @@ Q_SIGNALS:
     void exchangeOpened();
     void failed(const QString& reason);
     void sendRequested();
+    void topicIdsOutdated();  // if the request that was just opened still has an id beside a topic's name
 
 private:
-    void showOriginal(const std::shared_ptr<const Exchange>& exchange, const OpenedRequest& opened, bool isCaptured);
     void openFrame(const std::shared_ptr<const Exchange>& exchange, const std::string& target,
-                   std::function<void(const OpenedRequest& opened)> then);
+                   std::function<void(const OpenedRequest& opened)> then, bool addsNames = false);
 
     CurrentTab& m_current;
     TabController& m_tabs;

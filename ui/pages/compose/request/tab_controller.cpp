@@ -395,6 +395,7 @@ StoredTabs TabController::collect() {
             stored.isExample = stored.isExample && !stored.link;
             stored.step = steps.size() > 1 ? static_cast<int>(steps.indexOf(step)) + 1 : 0;
             stored.isHiddenStep = step != tab;
+            stored.lastResponse = step->lastResponse();
         }
     }
     m_bar->updateTitles();
@@ -405,10 +406,12 @@ SharedTab TabController::restoredTab(const StoredTab& stored) {
     SharedTab tab = makeTab(stored.request->clone());
     tab->stored = stored;
     tab->isRestored = true;
+    tab->responseOfEarlierRun = stored.lastResponse;
+    tab->awaitsHistory = stored.lastResponse.has_value();
     tab->stepNumber = stored.step;
     tab->isPastStep = stored.step > 0;
     if (tab->isPastStep) {
-        tab->placeholder = tr("This step's conversation has ended. Its response is in the history.");
+        tab->placeholder = tr("This step's conversation has ended. What it sent is in the history.");
     }
     tab->link->assertions = stored.assertions;
     tab->link->restored = stored.link;

@@ -157,7 +157,9 @@ void ResponsePanel::showTab(RequestTab& tab, const RequestTabBar& tabs, bool isN
     showResult(response->result,
                isNew ? QString() : when.arg(historyTimeText(response->result.exchange->times.wallMs)));
     m_isPrevious = response->isOfEarlierConnection;
-    if (m_isPrevious) {
+    if (!response->restoredNote.isEmpty()) {
+        addNote(response->restoredNote);
+    } else if (m_isPrevious) {
         addNote(tr("From %1, on an earlier connection.").arg(QString::fromStdString(m_exchange->broker.toString())));
     }
     showTitle();

@@ -1,5 +1,7 @@
 #include "ui/pages/compose/tabs/request_tab.h"
 
+#include "core/exchange/recording/used_topic_names.h"
+
 #include <algorithm>
 
 namespace brokerscope {
@@ -20,6 +22,38 @@ bool RequestTab::standsForApi() const {
 
 bool RequestTab::isStorable() const {
     return !step || !otherSteps.isEmpty() || (standsForApi() && !step->isHeld());
+}
+
+std::optional<StoredExchange> RequestTab::lastResponse() const {
+    // An unsent step has the responses of the step that it replaced.
+    if (step && !shownResponse && step->sentBody.empty()) {
+        return std::nullopt;
+    }
+    const auto last = std::find_if(responses.rbegin(), responses.rend(),
+                                   [](const TabResponse& response) { return !response.isCaptured; });
+    if (last == responses.rend()) {
+        return responseOfEarlierRun;
+    }
+    const Exchange& exchange = *last->result.exchange;
+    return StoredExchange{exchange.times.wallMs, static_cast<std::uint64_t>(exchange.id), exchange.broker.toString()};
+}
+
+EntityNames RequestTab::responseNames(EntityNames ofCluster) const {
+    if (shownResponse) {
+        ofCluster.topicById.insert(responses[*shownResponse].storedNames.topicById);
+    }
+    return ofCluster;
+}
+
+TabResponse historyResponse(const std::shared_ptr<const Exchange>& exchange, std::shared_ptr<const ValueTree> request,
+                            std::shared_ptr<const ValueTree> response) {
+    EntityNames names;
+    for (const auto& [id, name] : usedTopicNames(response, exchange->topicNames.get())) {
+        names.topicById.insert(QString::fromStdString(id.toString()), QString::fromStdString(name));
+    }
+    const BrokerInfo broker{exchange->brokerId, exchange->broker, std::nullopt, false};
+    return {.result = {exchange, std::move(request), std::move(response), broker, {}, {}},
+            .storedNames = std::move(names)};
 }
 
 QList<SharedTab> stepsOfTab(const SharedTab& tab) {

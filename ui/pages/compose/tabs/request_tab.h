@@ -28,6 +28,8 @@ struct TabResponse {
     bool isOfEarlierConnection = false;
     bool isCaptured = false;                     // it came with a request that was opened from Traffic
     std::optional<RequestVerdict> verdict = {};  // of the collection run that sent it
+    QString restoredNote = {};                   // when it was sent, if it is the last response of an earlier run
+    EntityNames storedNames = {};                // of its topics, from the history
 };
 
 // A request that a conversation filled in.
@@ -63,12 +65,14 @@ struct RequestTab {
     QList<SharedTab> otherSteps;
     int stepNumber = 0;
     std::weak_ptr<RequestTab> otherSide;  // the request of a response, or the reverse
-    Endpoint shownAtCluster;  // that was connected when the tab was last shown
+    Endpoint shownAtCluster;              // that was connected when the tab was last shown
 
     QFuture<Result<SendResult>> sending;
     std::deque<TabResponse> responses;  // oldest first
     std::optional<std::size_t> shownResponse;
     QString placeholder;  // in place of a response
+    std::optional<StoredExchange> responseOfEarlierRun;
+    bool awaitsHistory = false;  // that response has not been looked up yet
 
     bool isFromExample = false;
     bool isExampleNew = false;    // it was generated for this tab, not stored: another version gets its own example
@@ -88,8 +92,14 @@ struct RequestTab {
     // Makes it the shown one; an exchange that is there already is not added again.
     void addResponse(const SendResult& result);
     TabResponse* response() { return shownResponse ? &responses[*shownResponse] : nullptr; }
+    std::optional<StoredExchange> lastResponse() const;      // that the history may have
+    EntityNames responseNames(EntityNames ofCluster) const;  // with those that the shown response was stored with
     SharedConversation conversation() const { return step ? step->conversation : nullptr; }
 };
+
+// A response that was read from the history. Any thread.
+TabResponse historyResponse(const std::shared_ptr<const Exchange>& exchange, std::shared_ptr<const ValueTree> request,
+                            std::shared_ptr<const ValueTree> response);
 
 QList<SharedTab> stepsOfTab(const SharedTab& tab);  // the tab and its other steps, in their order
 
