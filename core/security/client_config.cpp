@@ -10,8 +10,6 @@
 #include "core/security/security_error.h"
 
 #include <algorithm>
-#include <cstdlib>
-#include <filesystem>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -51,19 +49,6 @@ std::vector<Property> propertiesInTheirDialect(std::string_view text) {
     return std::ranges::any_of(asLibrdkafka, isOddKey) ? asJava : asLibrdkafka;
 }
 
-std::string existingPath(const std::string& path, const std::string& folder) {
-    const char* home = std::getenv("HOME");
-    home = home != nullptr ? home : std::getenv("USERPROFILE");
-    if (home != nullptr && path.starts_with("~/")) {
-        return home + path.substr(1);
-    }
-    std::error_code ignored;
-    const std::filesystem::path beside = std::filesystem::path(folder) / path;
-    const bool isBeside =
-        !path.empty() && !std::filesystem::exists(path, ignored) && std::filesystem::exists(beside, ignored);
-    return isBeside ? beside.string() : path;
-}
-
 bool isOfKind(std::string_view key, ConfigKeyKind kind) {
     const ConfigKey* known = findConfigKey(key);
     return known != nullptr && known->kind == kind;
@@ -97,10 +82,6 @@ tl::unexpected<Error> referenceError(Error error, const ClientConfig::Entry& ent
 std::string asJaasValue(const std::string& value) {
     const auto entry = parseJaas("Module required option=\"" + value + "\";");
     return entry && entry->options.size() == 1 ? entry->options.front().second : value;
-}
-
-bool endsWithPort(std::string_view address) {
-    return address.substr(0, address.find_last_not_of("0123456789") + 1).ends_with(':') && !address.ends_with(':');
 }
 
 Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::string_view key) {
@@ -137,14 +118,21 @@ Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::strin
 
 Result<ClientConfig> ClientConfig::parse(std::string_view bytes, const std::string& name, const std::string& folder) {
     return decodeConfigText(bytes, name).and_then([&](const std::string& text) {
-        return fromProperties(propertiesInTheirDialect(text), name, folder);
+        return fromFile({name, folder, propertiesInTheirDialect(text), std::string(bytes)});
     });
 }
 
 Result<ClientConfig> ClientConfig::fromProperties(const std::vector<Property>& properties, const std::string& name,
                                                   const std::string& folder) {
+    return fromFile({name, folder, properties});
+}
+
+Result<ClientConfig> ClientConfig::fromFile(WrittenConfig written) {
     ClientConfig config;
-    for (const Property& property : properties) {
+    config.m_files.push_back(std::make_shared<const WrittenConfig>(std::move(written)));
+    const std::string& name = config.m_files.front()->name;
+    const std::string& folder = config.m_files.front()->folder;
+    for (const Property& property : config.m_files.front()->properties) {
         const std::string place = fmt::format("{}:{}", name, property.line);
         if (isOfKind(property.key, ConfigKeyKind::Command)) {
             config.m_ignoredCommands[property.key] = place;
@@ -317,6 +305,7 @@ void ClientConfig::merge(const ClientConfig& other) {
     }
     m_layer += other.m_layer + 2;
     m_ignoredCommands.insert(other.m_ignoredCommands.begin(), other.m_ignoredCommands.end());
+    m_files.insert(m_files.end(), other.m_files.begin(), other.m_files.end());
     m_warnings.insert(m_warnings.end(), other.m_warnings.begin(), other.m_warnings.end());
 }
 

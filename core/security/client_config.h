@@ -4,12 +4,21 @@
 #include "core/base/strings/properties.h"
 
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace brokerscope {
+
+// A configuration file as it is written. It holds secrets.
+struct WrittenConfig {
+    std::string name;
+    std::string folder;
+    std::vector<Property> properties;
+    std::string bytes = {};  // empty: it is an application's file, whose keys were translated
+};
 
 // The connection keys of a Java or librdkafka client configuration, each under one canonical name
 // (docs/reference/configuration.md). A JAAS entry is taken apart into such keys, and keys that have nothing to do with
@@ -51,6 +60,7 @@ public:
     const Entry* find(std::string_view key) const;  // null: not set
     std::string text(std::string_view key, std::string_view fallback = {}) const;
     const std::vector<std::string>& warnings() const { return m_warnings; }
+    const std::vector<std::shared_ptr<const WrittenConfig>>& files() const { return m_files; }
     // Where a file set a command, by its key.
     const std::map<std::string, std::string>& ignoredCommands() const { return m_ignoredCommands; }
     void addWarning(std::string warning) { m_warnings.push_back(std::move(warning)); }
@@ -60,11 +70,13 @@ public:
     static bool isSecret(std::string_view key);
 
 private:
+    static Result<ClientConfig> fromFile(WrittenConfig written);
     Result<void> add(std::string_view key, Entry entry);
     Result<void> addOptions(std::string_view key, const Entry& compound);
     void put(const std::string& key, Entry entry);
 
     Entries m_entries;
+    std::vector<std::shared_ptr<const WrittenConfig>> m_files;
     std::vector<std::string> m_warnings;
     std::map<std::string, std::string> m_ignoredCommands;
     std::set<std::string> m_compoundKeys;  // that were set, even without options

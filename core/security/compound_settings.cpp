@@ -50,6 +50,9 @@ void dropUnusedKeytab(OptionValues& options) {
 
 Result<CompoundSetting> splitJaas(std::string_view text, const std::string& origin) {
     const auto entry = parseJaas(text);
+    if (!entry && isInQuotes(text)) {
+        return securityError(MessageId::BadConfig, origin + " has quotes around its value", kRemoveQuotes);
+    }
     if (!entry) {
         return securityError(MessageId::BadConfig, origin + ": " + entry.error().text(),
                              "Write it as: LoginModule required username=\"NAME\" password=\"SECRET\";");

@@ -124,6 +124,10 @@ constexpr std::string_view kLibrdkafkaOnlyKeys =
     "metadata.broker.list sasl.mechanisms sasl.username sasl.password sasl.oauthbearer.method "
     "sasl.oauthbearer.client.id "
     "sasl.kerberos.keytab sasl.kerberos.principal ssl.ca. ssl.certificate. ssl.key.location ssl.key.pem enable.ssl.";
+constexpr std::string_view kBrokerscopeOnlyKeys =
+    "ssl.server.name sasl.handshake.version sasl.login.skip sasl.scram.tokenauth sasl.oauthbearer.token "
+    "sasl.oauthbearer.token.command sasl.oauthbearer.audience sasl.oauthbearer.unsecured. sasl.kerberos.ticket.cache "
+    "sasl.aws. https.ca.password https.endpoint.identification.algorithm";
 
 bool isListed(std::string_view list, std::string_view name) {
     for (std::size_t at = 0; at < list.size();) {
@@ -166,6 +170,10 @@ bool isProviderKey(std::string_view key) {
 
 bool isJavaOnlyKey(std::string_view key) {
     return isListed(kJavaOnlyKeys, key);
+}
+
+bool isBrokerscopeOnlyKey(std::string_view key) {
+    return isListed(kBrokerscopeOnlyKeys, key);
 }
 
 bool isLibrdkafkaOnlyKey(std::string_view key) {

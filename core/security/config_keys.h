@@ -29,5 +29,6 @@ bool isProviderKey(std::string_view key);
 // Keys that give the dialect of a file away.
 bool isJavaOnlyKey(std::string_view key);
 bool isLibrdkafkaOnlyKey(std::string_view key);
+bool isBrokerscopeOnlyKey(std::string_view key);
 
 }  // namespace brokerscope

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <fmt/format.h>
@@ -15,7 +16,7 @@ namespace brokerscope {
 namespace {
 
 std::string adviceOnUnreadablePath(const std::string& path) {
-    if (path.starts_with('"') && path.ends_with('"')) {
+    if (isInQuotes(path)) {
         return "Remove the quotes around the path.";
     }
     // What Java's escapes leave of C:\certs\trust.jks.
@@ -44,6 +45,23 @@ Result<std::string> readSecurityFile(const std::string& path, std::size_t maxByt
         return refuse(fmt::format("it is larger than {} bytes", maxBytes));
     }
     return file.eof() ? Result<std::string>(std::move(text)) : refuse(std::strerror(errno));
+}
+
+std::string existingPath(const std::string& path, const std::string& folder) {
+    const char* home = std::getenv("HOME");
+    home = home != nullptr ? home : std::getenv("USERPROFILE");
+    if (home != nullptr && path.starts_with("~/")) {
+        return home + path.substr(1);
+    }
+    std::error_code ignored;
+    const std::filesystem::path beside = std::filesystem::path(folder) / path;
+    const bool isBeside =
+        !path.empty() && !std::filesystem::exists(path, ignored) && std::filesystem::exists(beside, ignored);
+    return isBeside ? beside.string() : path;
+}
+
+bool endsWithPort(std::string_view address) {
+    return address.substr(0, address.find_last_not_of("0123456789") + 1).ends_with(':') && !address.ends_with(':');
 }
 
 Result<std::string> decodeConfigText(std::string_view bytes, const std::string& name) {

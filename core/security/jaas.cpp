@@ -3,11 +3,25 @@
 #include "core/base/strings/ascii.h"
 #include "core/security/config_text.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <optional>
 
 namespace brokerscope {
 namespace {
+
+// As Kafka sets up its java.io.StreamTokenizer. A provider's reference is replaced before that, by anything.
+bool isJavaWord(std::string_view text) {
+    constexpr unsigned char kLastAscii = 0x7f;
+    const auto isFirst = [](char c) {
+        return (asciiLower(c) >= 'a' && asciiLower(c) <= 'z') || c == '_' || c == '$' ||
+               static_cast<unsigned char>(c) > kLastAscii;
+    };
+    const auto isLater = [&isFirst](char c) { return isFirst(c) || (c >= '0' && c <= '9') || c == '.' || c == '-'; };
+    const std::string_view word = text.substr(0, text.find("/*"));
+    return text.find("${") != std::string_view::npos ||
+           (!word.empty() && isFirst(word.front()) && std::ranges::all_of(word, isLater));
+}
 
 class JaasScanner {
 public:
@@ -23,6 +37,8 @@ public:
         m_at += isNext ? 1 : 0;
         return isNext;
     }
+
+    bool isAtQuote() { return !isAtEnd() && (m_text[m_at] == '"' || m_text[m_at] == '\''); }
 
     std::optional<std::string> value() {
         for (const char quote : {'"', '\''}) {
@@ -94,14 +110,22 @@ Result<JaasEntry> parseJaas(std::string_view text) {
     if (flag != "required" && flag != "requisite" && flag != "sufficient" && flag != "optional") {
         return scanner.expected("a login module and \"required\", ending");
     }
-    while (!scanner.take(';') && !scanner.isAtEnd()) {
+    while (!scanner.isAtEnd()) {
+        if (scanner.take(';')) {
+            entry.hasSemicolon = true;
+            break;
+        }
         auto name = scanner.value();
         if (!name || !scanner.take('=')) {
             return scanner.expected("NAME=\"VALUE\"");
         }
+        const bool isQuoted = scanner.isAtQuote();
         auto value = scanner.value();
         if (!value) {
             return scanner.expected("a value with its closing quote");
+        }
+        if (!isQuoted && !isJavaWord(*value)) {
+            entry.optionsWithoutQuotes.push_back(*name);
         }
         entry.options.emplace_back(std::move(*name), std::move(*value));
     }

@@ -15,9 +15,10 @@ public:
     SaslToken first() override { return SaslToken::withSecret('\0' + m_username + '\0', m_password); }
     Result<std::optional<SaslToken>> respond(std::string_view) override { return std::nullopt; }
     Error explainRefusal(const std::string& refusal) const override {
+        const std::string advice = credentialAdvice("user name", m_username, "Check the user name and the password.");
         return securityError(MessageId::BadCredentials,
                              fmt::format("The PLAIN login of \"{}\" failed: {}", m_username, refusal),
-                             "Check the user name and the password.")
+                             credentialAdvice("password", m_password, advice))
             .value();
     }
 

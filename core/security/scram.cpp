@@ -57,12 +57,14 @@ public:
                                    refusal),
                        m_settings.isDelegationToken
                            ? "Check the token's id and its expiry."
-                           : "Check the user name. SCRAM-SHA-256 and SCRAM-SHA-512 have separate credentials.")
+                           : credentialAdvice(
+                                 "user name", m_settings.username,
+                                 "Check the user name. SCRAM-SHA-256 and SCRAM-SHA-512 have separate credentials."))
                 .value();
         }
         return securityError(MessageId::BadCredentials,
                              fmt::format("Wrong {} password for \"{}\": {}", mechanism, m_settings.username, refusal),
-                             "The user exists; check the password.")
+                             credentialAdvice("password", m_settings.password, "The user exists; check the password."))
             .value();
     }
 

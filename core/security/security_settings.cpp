@@ -39,6 +39,10 @@ public:
 
     void refuse(std::string_view key, std::string_view problem, std::string nextStep) {
         const ClientConfig::Entry* entry = m_config.find(key);
+        if (entry != nullptr && ClientConfig::isSupported(key) && isInQuotes(entry->value)) {
+            problem = "has quotes around its value";
+            nextStep = kRemoveQuotes;
+        }
         if (!m_error && !m_config.isUnresolved(key)) {
             m_error = securityError(MessageId::BadConfig, fmt::format("{} {}", entry ? entry->origin : key, problem),
                                     std::move(nextStep))

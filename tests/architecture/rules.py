@@ -10,7 +10,7 @@ core/records/compression core/records core/records/writing
 core/payloads/formats core/payloads
 core/storage/files core/storage/layouts core/storage/state core/storage/consumer_offsets core/storage/coordinators
     core/storage/cluster_metadata core/storage/history
-core/security core/security/tls
+core/security core/security/tls core/security/refusals
 core/exchange/brokers core/exchange/document core/exchange core/exchange/connection core/exchange/summary core/exchange/recording
     core/exchange/comparison
 core/capture/packets core/capture/streams core/capture/log_lines core/capture/identify core/capture

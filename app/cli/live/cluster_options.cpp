@@ -259,6 +259,7 @@ Result<ClusterSettings> clusterSettings(const CommandContext& context) {
     auto settings = readSettings(context, address);
     if (settings) {
         settings->security = *security;
+        settings->config = std::make_shared<const ClientConfig>(*context.clientConfig);
         settings->limits = context.limits;
         settings->schemas = context.choice();
         settings->registry = context.loadedRegistry();

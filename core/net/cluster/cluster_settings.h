@@ -17,6 +17,7 @@
 
 namespace brokerscope {
 
+class ClientConfig;
 class ClusterIdentity;
 class ConnectionSecurity;
 class VersionFallbacks;
@@ -43,7 +44,8 @@ struct ClusterSettings {
     // For views of ordinary topics; Workbench::fetch() follows its own options.
     IsolationLevel isolation = IsolationLevel::ReadUncommitted;
     bool noRecords = false;  // records of users' topics are fetched only on request, so their ages are unknown
-    PartitionerChoice partitioner = {};  // for records that views compose
+    PartitionerChoice partitioner = {};               // for records that views compose
+    std::shared_ptr<const ClientConfig> config = {};  // that these were made from, for the diagnosis; null: none
 };
 
 }  // namespace brokerscope

@@ -161,7 +161,9 @@ Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string&
             body[u"error"].toString(QStringLiteral("no access_token")) + u' ' + body[u"error_description"].toString();
         problem = fmt::format("HTTP {}, {}", response->status, reason.trimmed().left(kQuotedErrorBytes).toStdString());
     }
-    std::string advice = "Check the client id, the client secret and the scope.";
+    std::string advice = credentialAdvice(
+        "client secret", oauth.clientSecret,
+        credentialAdvice("client id", oauth.clientId, "Check the client id, the client secret and the scope."));
     if (response->status == 0) {
         advice = "Check the URL; a private CA goes into https.ca.location.";
     } else if (isRetriableStatus(response->status)) {

@@ -98,8 +98,13 @@ public:
     // Such an address is not repeated, since the rest of it may be a secret.
     std::optional<ConfigQuestion> address() const {
         const ClientConfig::Entry* entry = m_config.find(kAddressKey);
-        if (entry == nullptr || m_answers.contains(kAddressKey) || m_config.isUnresolved(kAddressKey) ||
-            entry->value.find_first_of("@=") == std::string::npos) {
+        if (entry == nullptr || m_answers.contains(kAddressKey) || m_config.isUnresolved(kAddressKey)) {
+            return std::nullopt;
+        }
+        if (isInQuotes(entry->value)) {
+            return ConfigQuestion{kAddressKey, entry->origin + " has quotes around its value", {}, kRemoveQuotes};
+        }
+        if (entry->value.find_first_of("@=") == std::string::npos) {
             return std::nullopt;
         }
         return ConfigQuestion{kAddressKey, entry->origin + " has a login or other settings beside its HOST:PORT"};
@@ -322,7 +327,9 @@ Result<ConfigReading> readKafkaConfig(std::string_view bytes, const std::string&
 
 Error ConfigQuestion::error() const {
     std::string advice = fmt::format("Set {0} yourself, as with -X {0}=VALUE.", key);
-    if (key == kAddressKey) {
+    if (!nextStep.empty()) {
+        advice = nextStep;
+    } else if (key == kAddressKey) {
         advice = "Give the address yourself, as with -b HOST:PORT.";
     } else if (key == kConfigProfileKey) {
         advice = fmt::format("Select one with --config-profile: {}.", fmt::join(choices, ", "));

@@ -26,6 +26,7 @@ struct ConfigQuestion {
     std::string key;
     std::string problem;                    // without a final period, and without secrets
     std::vector<std::string> choices = {};  // empty: any text
+    std::string nextStep = {};              // for error(); empty: to set the key
 
     Error error() const;  // BadConfig, for where nobody can be asked
 };

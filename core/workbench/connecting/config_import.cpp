@@ -1,6 +1,7 @@
 #include "core/workbench/connecting/config_import.h"
 
 #include "core/security/config_text.h"
+#include "core/security/refusals/client_refusals.h"
 #include "core/security/security_error.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/config/flat_config.h"
@@ -89,6 +90,10 @@ Result<ImportedProfile> importConfig(Profile profile, const ConfigSource& source
     Profile& result = imported->profile;
     if (source.path.isEmpty()) {
         storeSettings(reading->config, result);
+        // The profile does not keep the text, so a diagnosis cannot report these.
+        for (const ClientRefusal& refusal : clientRefusals(reading->config)) {
+            imported->warnings.append(QString::fromStdString(refusal.message));
+        }
     } else {
         result.config = QFileInfo(source.path).absoluteFilePath();
         for (const auto& [key, value] : answers) {

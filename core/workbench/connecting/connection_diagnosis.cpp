@@ -3,6 +3,7 @@
 #include "core/exchange/brokers/cluster_identity.h"
 #include "core/net/login/connection_security.h"
 #include "core/schema/definitions/api_keys.h"
+#include "core/security/refusals/client_refusals.h"
 #include "core/security/security_error.h"
 #include "core/workbench/client/cluster_client.h"
 #include "core/workbench/client_settings.h"
@@ -93,6 +94,13 @@ void warnOfMissingRoot(ConnectionDiagnosis& diagnosis) {
                                                   "but librdkafka and kcat refuse the broker",
                                                   root),
                                       "For those clients, add that root to the file in ssl.ca.location."});
+    }
+}
+
+void warnOfRefusedConfig(const ClientConfig& config, ConnectionDiagnosis& diagnosis) {
+    for (ClientRefusal& refusal : clientRefusals(config)) {
+        diagnosis.warnings.push_back(
+            {std::string(messageCode(MessageId::BadConfig)), std::move(refusal.message), std::move(refusal.nextStep)});
     }
 }
 
@@ -229,6 +237,9 @@ ConnectionDiagnosis diagnoseConnection(const Result<ClusterSettings>& settings, 
     }
     if (!unusable.empty() && settings->bootstrap.size() > 1) {
         furthest->steps.front().details.emplace_back("unusable", std::move(unusable));
+    }
+    if (settings->config != nullptr) {
+        warnOfRefusedConfig(*settings->config, *furthest);
     }
     return *furthest;
 }

@@ -16,7 +16,7 @@ struct DiagnosisStep {
 struct ConnectionDiagnosis {
     std::vector<DiagnosisStep> steps;         // those that apply, in their order, up to the one that failed
     std::optional<FailureCause> cause;        // nothing: all is well
-    std::vector<FailureCause> warnings = {};  // problems of a cluster that can be reached
+    std::vector<FailureCause> warnings = {};  // problems of the cluster, or of other clients with this file
 };
 
 // Connects anew, step by step, and then to each advertised broker. Of several bootstrap addresses it reports the first

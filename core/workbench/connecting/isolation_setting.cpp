@@ -3,6 +3,7 @@
 #include "core/exchange/brokers/version_fallbacks.h"
 #include "core/net/cluster/fetch_requests.h"
 #include "core/schema/definitions/api_keys.h"
+#include "core/security/security_error.h"
 #include "core/storage/layouts/topic_record_reader.h"
 
 #include <QByteArray>
@@ -15,6 +16,9 @@ Result<IsolationLevel> isolationSetting(const ClientConfig& config) {
         return IsolationLevel::ReadUncommitted;
     }
     const QByteArray level = QByteArray::fromStdString(entry->value).trimmed().toLower();
+    if (isInQuotes(entry->value)) {
+        return securityError(MessageId::BadConfig, entry->origin + " has quotes around its value", kRemoveQuotes);
+    }
     if (level != "read_committed" && level != "read_uncommitted") {
         const std::string& shown = entry->reference.empty() ? entry->value : entry->reference;
         return failure(MessageId::InvalidValue, {entry->origin, shown, "read_committed or read_uncommitted"});

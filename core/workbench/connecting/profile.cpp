@@ -248,6 +248,7 @@ Result<ClusterSettings> Profile::clusterSettings() const {
     settings.partitioner = partitionerSetting(*client);
     settings.bootstrap = std::move(*addresses);
     settings.security = *security;
+    settings.config = std::make_shared<const ClientConfig>(*client);
     settings.readOnly = readOnly;
     settings.noRecords = noRecords;
     settings.clientId = clientId.isEmpty() ? client->text("client.id", settings.clientId) : clientId.toStdString();
