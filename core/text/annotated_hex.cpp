@@ -19,6 +19,7 @@ namespace {
 
 constexpr std::size_t kHexLineBytes = 8;
 constexpr std::size_t kHexWidth = kHexLineBytes * 3 - 1;
+constexpr std::size_t kHexColumn = 8;  // behind the offset
 // Of a run of bytes no more lines than this are printed; the last says how many are left out.
 constexpr std::size_t kLongestRun = 4096;
 
@@ -61,8 +62,12 @@ public:
         const bool masked = (m_options.readable.mask && isHidden(annotation)) || isRecordSecret(annotation);
         const ByteView first = bytes.first(std::min(bytes.size(), kHexLineBytes));
         print(annotation, annotation.offset, digits(first, masked), label(annotation), value(annotation));
-        const std::size_t shown = std::min(bytes.size(), kLongestRun);
-        for (std::size_t i = kHexLineBytes; i < shown; i += kHexLineBytes) {
+        const auto [from, shown] = continuedPart(annotation);
+        if (from > kHexLineBytes) {
+            print(annotation, annotation.offset + kHexLineBytes, "…", {},
+                  fmt::format("{} bytes", from - kHexLineBytes));
+        }
+        for (std::size_t i = from; i < shown; i += kHexLineBytes) {
             const ByteView next = bytes.subspan(i, std::min(kHexLineBytes, shown - i));
             print(annotation, annotation.offset + i, digits(next, masked), {}, {});
         }
@@ -84,9 +89,31 @@ public:
     }
 
 private:
+    // Which bytes of a run follow its first line, counted from its start.
+    std::pair<std::size_t, std::size_t> continuedPart(const Annotation& run) const {
+        if (!m_options.excerpt || m_records.isDecompressed) {
+            return {kHexLineBytes, std::min<std::size_t>(run.size, kLongestRun)};
+        }
+        const std::uint64_t skipped = std::max(m_options.excerpt->offset, run.offset) - run.offset;
+        const std::uint64_t end = std::max(m_options.excerpt->end(), run.offset + kHexLineBytes) - run.offset;
+        return {std::max<std::size_t>(skipped - skipped % kHexLineBytes, kHexLineBytes), std::min(run.size, end)};
+    }
+
+    bool isLeftOut(const Annotation& run) const {
+        return m_options.excerpt && !m_records.isDecompressed &&
+               (run.offset >= m_options.excerpt->end() || run.offset + run.size <= m_options.excerpt->offset);
+    }
+
+    bool isMarked(std::uint64_t offset, std::uint64_t size) const {
+        return m_options.mark && *m_options.mark >= offset && *m_options.mark - offset < size;
+    }
+
     // Every run under `root`, and behind a bytes field what lies in it.
     void tree(const NodeRef& root, const NestedView& nested) {
         annotate(root, [&](const Annotation& found) {
+            if (isLeftOut(found)) {
+                return;
+            }
             if (m_recordOptions != nullptr && found.part == AnnotationPart::Value && printRecords(found)) {
                 return;
             }
@@ -124,7 +151,8 @@ private:
             batch = NodeRef::root(set).find("batches[0]").value_or(batch);
         }
         const OpenedRecords opened = openRecords(batch, m_recordOptions->limits);
-        if (opened.tree == nullptr) {
+        if (opened.tree == nullptr ||
+            (opened.isNewBuffer && m_options.excerpt && !isMarked(content.offset, content.size))) {
             return false;
         }
         const RecordsScope outer = m_records;
@@ -235,6 +263,9 @@ private:
             m_line.pop_back();
         }
         m_take(m_line);
+        if (!m_records.isDecompressed && hex != "…" && isMarked(offset, (hex.size() + 1) / 3)) {
+            m_take(std::string(kHexColumn + 3 * (m_options.mark.value_or(offset) - offset), ' ') + "^^");
+        }
     }
 
     const AnnotatedHexOptions& m_options;

@@ -5,6 +5,7 @@
 
 #include "core/base/limits.h"
 #include <functional>
+#include <optional>
 #include <string_view>
 
 namespace brokerscope {
@@ -14,6 +15,10 @@ class RecordSecrets;
 struct AnnotatedHexOptions {
     ReadableOptions readable;
     bool colours = false;  // ANSI sequences: a field and its prefixes share one of kAnnotationTints tints
+    // Only fields with bytes in it are printed, a long one only in part. What is compressed is opened only
+    // at the mark.
+    std::optional<ByteSpan> excerpt = {};
+    std::optional<std::uint64_t> mark = {};  // the offset of a byte that gets a line with "^^" below it
 };
 
 // Neighbouring fields get different tints; the ninth field has the first tint again.

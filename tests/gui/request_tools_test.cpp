@@ -83,8 +83,8 @@ protected:
 TEST_F(ToolsOfARequest, WhatIsCopiedInAnyShapeIsPastedAsTheSameForm) {
     m_page.draft().setData(m_page.draft().indexOfPath(QStringLiteral("header.clientId")), QStringLiteral("{\"b'"));
     const ByteBuffer frame = m_page.request().frame();
-    for (const char* entry : {"Hex", "Hex dump", "Base64", "C array", "Java array", "Go slice", "Python bytes",
-                              "Test vector of the message"}) {
+    for (const char* entry :
+         {"Hex", "Hex dump", "Base64", "Go", "Java", "Python", "Rust", "C", "Test vector of the message"}) {
         choose(entry);
         m_page.setVersion(4);
         m_page.chooseApi(api_key::kHeartbeat);

@@ -485,6 +485,7 @@ void BytesPane::showMenu(const QPoint& position) {
     };
     QMenu& copies = addCopyMenu(menu, formats, isMasked, copy);
     copies.addSeparator();
+    m_copying.addFrameMenus(copies, m_document);
     copies.addAction(tr("File…"), this, [this, copied] { saveBytes(copied); });
     menu.addSeparator();
     addLayoutMenu(menu);

@@ -2,10 +2,12 @@
 
 #include "core/base/hex.h"
 #include "core/base/strings/base64.h"
-#include "core/text/formats/byte_literal.h"
+#include "core/text/exchanges/exchange_report.h"
+#include "core/text/field_literal.h"
 #include "core/text/formats/hex_dump.h"
 #include "core/text/test_vector.h"
 #include "core/value/json_writer.h"
+#include "ui/models/base/reading_context.h"
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/open_document.h"
 
@@ -28,18 +30,24 @@ QList<CopyFormat> nodeCopyFormats(bool isMasked) {
 }
 
 QList<CopyFormat> byteCopyFormats() {
-    return {CopyFormat::Hex,       CopyFormat::HexDump, CopyFormat::Base64,     CopyFormat::CArray,
-            CopyFormat::JavaArray, CopyFormat::GoSlice, CopyFormat::PythonBytes};
+    return {CopyFormat::Hex,  CopyFormat::HexDump, CopyFormat::Base64, CopyFormat::Go,
+            CopyFormat::Java, CopyFormat::Python,  CopyFormat::Rust,   CopyFormat::C};
 }
 
 QString copyFormatName(CopyFormat format) {
-    static constexpr const char* kNames[] = {
-        QT_TRANSLATE_NOOP("CopyFormat", "Copy"),         QT_TRANSLATE_NOOP("CopyFormat", "Path"),
-        QT_TRANSLATE_NOOP("CopyFormat", "JSON"),         QT_TRANSLATE_NOOP("CopyFormat", "Kafka JSON"),
-        QT_TRANSLATE_NOOP("CopyFormat", "Hex"),          QT_TRANSLATE_NOOP("CopyFormat", "Hex dump"),
-        QT_TRANSLATE_NOOP("CopyFormat", "Base64"),       QT_TRANSLATE_NOOP("CopyFormat", "C array"),
-        QT_TRANSLATE_NOOP("CopyFormat", "Java array"),   QT_TRANSLATE_NOOP("CopyFormat", "Go slice"),
-        QT_TRANSLATE_NOOP("CopyFormat", "Python bytes"), QT_TRANSLATE_NOOP("CopyFormat", "Test vector of the message")};
+    static constexpr const char* kNames[] = {QT_TRANSLATE_NOOP("CopyFormat", "Copy"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Path"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "JSON"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Kafka JSON"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Hex"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Hex dump"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Base64"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Go"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Java"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Python"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Rust"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "C"),
+                                             QT_TRANSLATE_NOOP("CopyFormat", "Test vector of the message")};
     static_assert(std::size(kNames) == static_cast<std::size_t>(CopyFormat::TestVector) + 1);
     return QCoreApplication::translate("CopyFormat", kNames[static_cast<int>(format)]);
 }
@@ -60,7 +68,7 @@ QMenu& addCopyMenu(QMenu& menu, const QList<CopyFormat>& formats, bool isMasked,
 namespace {
 
 // Texts of fewer bytes are made at once.
-constexpr std::uint64_t kCopiedAtOnce = 1 << 20;
+constexpr std::uint64_t kCopiedAtOnce = 1 << 16;
 
 JsonOptions jsonOptions(const OpenDocument& document, CopyFormat format) {
     JsonOptions options = shownJson(document);
@@ -81,17 +89,22 @@ QString textOf(ByteView bytes, std::uint64_t offset, CopyFormat format) {
             return QString::fromStdString(hexDump(bytes, offset));
         case CopyFormat::Base64:
             return QString::fromStdString(toBase64(bytes));
-        case CopyFormat::CArray:
-            return QString::fromStdString(byteLiteral(bytes, SourceLanguage::C));
-        case CopyFormat::JavaArray:
-            return QString::fromStdString(byteLiteral(bytes, SourceLanguage::Java));
-        case CopyFormat::GoSlice:
-            return QString::fromStdString(byteLiteral(bytes, SourceLanguage::Go));
-        case CopyFormat::PythonBytes:
-            return QString::fromStdString(byteLiteral(bytes, SourceLanguage::Python));
         default:
             return {};
     }
+}
+
+// The function may run on any thread: what is hidden is asked of the document here.
+std::function<QString()> textMaker(const OpenDocument& document, ByteSpan span, CopyFormat format) {
+    const DocumentPart* whole = document.wholeOf(span.buffer);
+    if (format < CopyFormat::Go || format > CopyFormat::C || whole == nullptr) {
+        return [bytes = shownBytes(document, span), span, format] { return textOf(bytes, span.offset, format); };
+    }
+    const auto language = static_cast<SourceLanguage>(static_cast<int>(format) - static_cast<int>(CopyFormat::Go));
+    const MessageRange range{whole->tree, span, hiddenBytes(document, span.buffer, span.offset, span.end())};
+    return [range, context = document.context(), language] {
+        return QString::fromStdString(fieldLiteral(range, context, language));
+    };
 }
 
 }  // namespace
@@ -117,7 +130,7 @@ QString copiedNode(const OpenDocument& document, const NodeRef& node, const QStr
 }
 
 QString copiedBytes(const OpenDocument& document, ByteSpan span, CopyFormat format) {
-    return textOf(shownBytes(document, span), span.offset, format);
+    return textMaker(document, span, format)();
 }
 
 void Copying::copyNode(const OpenDocument& document, const NodeRef& node, const QString& value, CopyFormat format) {
@@ -142,8 +155,37 @@ void Copying::copyNode(const OpenDocument& document, const NodeRef& node, const 
 }
 
 void Copying::copyBytes(const OpenDocument& document, ByteSpan span, CopyFormat format) {
-    copy(span.length,
-         [bytes = shownBytes(document, span), offset = span.offset, format] { return textOf(bytes, offset, format); });
+    copy(span.length, textMaker(document, span, format));
+}
+
+void Copying::copyReport(const ReadingContext& context, std::shared_ptr<const Exchange> exchange) {
+    // The search for hints may take long for a frame of any size.
+    copy(UINT64_MAX, [context = context.frozen(), exchange = std::move(exchange)] {
+        return QString::fromStdString(exchangeReport(context.registry(), *exchange, context.limits()));
+    });
+}
+
+void Copying::addFrameMenus(QMenu& menu, const std::shared_ptr<const OpenDocument>& document) {
+    if (NodeRef::root(document->message()).kind() == NodeKind::Frame) {
+        addSpanMenu(menu, QCoreApplication::translate("CopyFormat", "Whole frame"), document,
+                    {BufferId::Main, 0, document->message()->bytes->size()});
+        addBodyMenu(menu, document);
+    }
+}
+
+void Copying::addBodyMenu(QMenu& menu, const std::shared_ptr<const OpenDocument>& document) {
+    if (const auto body = frameBodySpan(document->message()); body && body->length > 0) {
+        addSpanMenu(menu, QCoreApplication::translate("CopyFormat", "Body"), document, *body);
+    }
+}
+
+void Copying::addSpanMenu(QMenu& menu, const QString& title, const std::shared_ptr<const OpenDocument>& document,
+                          ByteSpan span) {
+    QMenu* formats = menu.addMenu(title);
+    for (const CopyFormat format : byteCopyFormats()) {
+        formats->addAction(copyFormatName(format), m_owner,
+                           [this, document, span, format] { copyBytes(*document, span, format); });
+    }
 }
 
 void Copying::copy(std::uint64_t size, std::function<QString()> make) {

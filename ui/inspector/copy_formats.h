@@ -13,6 +13,8 @@ class QMenu;
 namespace brokerscope {
 
 class OpenDocument;
+class ReadingContext;
+struct Exchange;
 
 // Texts that a field or a run of bytes is copied as.
 enum class CopyFormat {
@@ -23,10 +25,11 @@ enum class CopyFormat {
     Hex,
     HexDump,
     Base64,
-    CArray,
-    JavaArray,
-    GoSlice,
-    PythonBytes,
+    Go,  // the languages are in the order of SourceLanguage
+    Java,
+    Python,
+    Rust,
+    C,
     TestVector
 };
 
@@ -37,7 +40,7 @@ QList<CopyFormat> byteCopyFormats();
 // Adds these formats to a submenu "Copy as", and returns it. Value is an item "Copy" before it.
 QMenu& addCopyMenu(QMenu& menu, const QList<CopyFormat>& formats, bool isMasked,
                    const std::function<void(CopyFormat)>& copy);
-QString copyFormatName(CopyFormat format);  // "C array", translated
+QString copyFormatName(CopyFormat format);  // "Hex dump", translated
 
 // JSON has what Kafka's leaves out, unknown tags and overrides; Kafka's own has not. What a document hides is "***" in
 // values and JSON, and "*" in the place of each byte. `value` is the node's own text.
@@ -53,8 +56,16 @@ public:
 
     void copyNode(const OpenDocument& document, const NodeRef& node, const QString& value, CopyFormat format);
     void copyBytes(const OpenDocument& document, ByteSpan span, CopyFormat format);
+    // As Markdown for a bug report, always with its secrets masked.
+    void copyReport(const ReadingContext& context, std::shared_ptr<const Exchange> exchange);
+    // Adds the submenus "Whole frame" and "Body" with the formats of bytes, if the document's message is a frame. This
+    // object must outlive the menu's use.
+    void addFrameMenus(QMenu& menu, const std::shared_ptr<const OpenDocument>& document);
+    void addBodyMenu(QMenu& menu, const std::shared_ptr<const OpenDocument>& document);
 
 private:
+    void addSpanMenu(QMenu& menu, const QString& title, const std::shared_ptr<const OpenDocument>& document,
+                     ByteSpan span);
     void copy(std::uint64_t size, std::function<QString()> make);
 
     QObject* m_owner;

@@ -283,6 +283,7 @@ void FieldTree::addCopyActions(QMenu& menu) {
         nodeCopyFormats(holdsHidden(*m_model.document(), NodeRef::root(m_model.document()->message())));
     QMenu& copies = addCopyMenu(menu, formats, isMasked, [this](CopyFormat format) { copy(static_cast<int>(format)); });
     copies.addSeparator();
+    m_copying.addFrameMenus(copies, m_model.document());
     copies.addAction(tr("File…"), this, [this] {
         const NodeRef node = m_model.node(currentIndex());
         const DocumentPart* part = m_model.document()->partOf(node);

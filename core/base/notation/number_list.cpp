@@ -194,6 +194,15 @@ std::vector<Elements> enclosedWords(std::string_view text) {
     return lists;
 }
 
+// Whether only blanks and a cast stand before the word in its line, as in a declaration, but not in a log message.
+bool beginsLine(std::string_view text, std::string_view word) {
+    std::string_view lead = before(text, word);
+    if (constexpr std::string_view kCast = "(byte) "; lead.ends_with(kCast)) {
+        lead.remove_suffix(kCast.size());
+    }
+    return lead.substr(0, lead.find_last_not_of(" \t") + 1).ends_with('\n');
+}
+
 // ['0x0', '0xbd'] and ["00", "bd"] hold numbers, not strings.
 void unquoteNumbers(Elements& words) {
     const auto content = [](std::string_view word) { return word.substr(1, word.size() - 2); };
@@ -339,7 +348,9 @@ Result<NotationReadings> readEnclosedList(std::string_view text) {
         const auto count = static_cast<std::size_t>(
             std::ranges::count_if(words, [](auto word) { return isElement(word) && !word.starts_with('"'); }));
         const bool isTimestamp = !words.empty() && words.size() <= 4 && !isAlone && count < words.size();
-        if (count * 2 >= words.size() && count >= (isAlone || isBuffer ? 1 : kMinEmbeddedBytes) && !isTimestamp) {
+        const bool isCode = !words.empty() && words.front().starts_with("0x") && beginsLine(text, words.front());
+        const std::size_t minCount = isAlone || isBuffer || isCode ? 1 : kMinEmbeddedBytes;
+        if (count * 2 >= words.size() && count >= minCount && !isTimestamp) {
             joined.insert(joined.end(), words.begin(), words.end());
             ++lists;
         }

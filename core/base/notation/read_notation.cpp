@@ -75,8 +75,24 @@ std::string withoutRules(const std::string& text) {
     return rows.empty() ? text : rows;
 }
 
+// A comment behind the elements of a list in source code may quote anything, such as bytes in another notation.
+std::string withoutCodeComments(std::string_view text) {
+    std::string code;
+    while (!text.empty()) {
+        const std::string_view line = text.substr(0, text.find('\n'));
+        const std::size_t comment = line.find_first_of("/#");
+        const std::string_view elements = trimmed(line.substr(0, comment));
+        const bool isList = (elements.starts_with("0x") || elements.starts_with("(byte)")) && elements.ends_with(',');
+        const bool isCommented = isList && comment != std::string_view::npos && !line.substr(comment).starts_with("/*");
+        code += isCommented ? line.substr(0, comment) : line;
+        code += text.substr(line.size(), 1);
+        text.remove_prefix(std::min(line.size() + 1, text.size()));
+    }
+    return code;
+}
+
 std::string normalised(std::string_view pasted) {
-    std::string text = withoutColours(replaced(replaced(pasted, "\r\n", "\n"), "\r", "\n"));
+    std::string text = withoutCodeComments(withoutColours(replaced(replaced(pasted, "\r\n", "\n"), "\r", "\n")));
     const auto has = [&text](std::string_view escape) { return text.find(escape) != std::string::npos; };
     if (!has("\\x") && !has("\\u00") && !has("\\0")) {  // in an escaped string these characters are data
         text = replaced(replaced(text, "\xc2\xa0", " "), "\xe2\x80\xa6", kEllipsis);

@@ -2,6 +2,7 @@
 
 #include "core/groups/lag/group_activity.h"
 #include "core/text/formats/assignment_text.h"
+#include "core/text/formats/markdown_text.h"
 #include "core/text/groups/cost_text.h"
 #include "core/text/groups/group_labels.h"
 
@@ -36,19 +37,6 @@ EventSummary::Entry entryOf(const EventSentence& event, bool namesGroup, const E
     }
     std::erase(entry.lines, std::string());
     return entry;
-}
-
-// A backslash keeps a character from being markup, an HTML tag, a link or a mention.
-std::string markdownText(std::string_view text) {
-    constexpr std::string_view kMarkup = "\\`*_[]<>#|~&@$!";
-    std::string escaped;
-    for (const char character : escapedName(text)) {
-        if (kMarkup.find(character) != std::string_view::npos) {
-            escaped += '\\';
-        }
-        escaped += character;
-    }
-    return escaped;
 }
 
 }  // namespace

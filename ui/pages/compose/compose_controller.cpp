@@ -128,6 +128,7 @@ void ComposeController::addRequestActions() {
         }
     });
     whenShown(ActionId::SendAtAllVersions, [this] { m_page->tools().sendAtAllVersions(); });
+    whenShown(ActionId::CopySummary, [this] { m_page->tools().copyReport(); });
     whenShown(ActionId::RepeatRequest, [this] { m_page->tools().askToRepeat(); });
     whenShown(ActionId::NextVersion, [this] { m_page->stepVersion(1); });
     whenShown(ActionId::PreviousVersion, [this] { m_page->stepVersion(-1); });

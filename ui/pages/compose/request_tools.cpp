@@ -48,6 +48,21 @@ constexpr std::size_t kLargestCommandFrame = 65'536;
 // The controller answers before the brokers have heard of a change.
 constexpr std::chrono::milliseconds kMetadataSpreadsIn{300};
 
+// Both have the same size.
+std::vector<ByteSpan> spansThatDiffer(ByteView original, ByteView masked) {
+    std::vector<ByteSpan> spans;
+    for (std::size_t i = 0; i < original.size(); ++i) {
+        if (original[i] == masked[i]) {
+            continue;
+        }
+        if (spans.empty() || spans.back().end() < i) {
+            spans.push_back({BufferId::Main, i, 0});
+        }
+        ++spans.back().length;
+    }
+    return spans;
+}
+
 CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedRequest& request) {
     CommandPlace place{settings.bootstrap.empty() ? "HOST:PORT" : settings.bootstrap.front().toString(),
                        request.target,
@@ -152,6 +167,7 @@ RequestTools::RequestTools(CurrentTab& current, RequestSender& sender, const Par
     all->addAction(tr("Paste request"), this, &RequestTools::paste);
     QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy as"));
     connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
+    all->addAction(tr("Copy as report"), this, &RequestTools::copyReport);
     all->addSeparator();
     m_faults = all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform"));
     addFaults(*m_faults);
@@ -227,7 +243,8 @@ void RequestTools::fillCopies(QMenu& menu) {
     for (const ByteSpan& stray : placesOfSecrets(m_parts.request.secretsAstray(), *frame->bytes)) {
         std::ranges::fill(std::span(*masked).subspan(stray.offset, stray.length), '*');
     }
-    const bool isMasked = *masked != *frame->bytes || !hiddenSpans(NodeRef::root(frame)).empty();
+    const std::vector<ByteSpan> maskedSpans = spansThatDiffer(*frame->bytes, *masked);
+    const bool isMasked = !maskedSpans.empty() || !hiddenSpans(NodeRef::root(frame)).empty();
     if (isMasked) {
         menu.addAction(tr("Secrets are masked"))->setEnabled(false);
         frame = decodeEditedFrame(m_context.registry(), form, version, *masked, m_context.limits());
@@ -246,6 +263,14 @@ void RequestTools::fillCopies(QMenu& menu) {
         }
         menu.addSeparator();
     }
+    addFormats(menu, frame, maskedSpans, isMasked);
+}
+
+void RequestTools::addFormats(QMenu& menu, const std::shared_ptr<const ValueTree>& frame,
+                              const std::vector<ByteSpan>& maskedSpans, bool isMasked) {
+    const bool isTyped = !isMasked && !m_current.isEditingBytes();
+    const auto document = std::make_shared<OpenDocument>(frame, m_context.document());
+    document->hideAlso(maskedSpans);
     for (const CopyFormat format : nodeCopyFormats(isMasked)) {
         const NodeRef node =
             format == CopyFormat::Json || format == CopyFormat::KafkaJson ? bodyOf(frame) : NodeRef::root(frame);
@@ -255,11 +280,20 @@ void RequestTools::fillCopies(QMenu& menu) {
                     QString::fromStdString(editableBodyToJson(m_current.draft().storedBody()).text));
             });
         } else if (node.isValid() && format != CopyFormat::Value && format != CopyFormat::Path) {
-            menu.addAction(copyFormatName(format), this, [this, frame, node, format] {
-                m_copying.copyNode(OpenDocument(frame, m_context.document()), node, {}, format);
-            });
+            menu.addAction(copyFormatName(format), this,
+                           [this, document, node, format] { m_copying.copyNode(*document, node, {}, format); });
         }
     }
+    m_copying.addBodyMenu(menu, document);
+}
+
+void RequestTools::copyReport() {
+    const TabResponse* shown = m_current->response();
+    if (shown == nullptr || shown->result.exchange == nullptr) {
+        m_parts.messages.showMessage(StatusKind::Info, tr("A report needs an exchange. Send the request first."));
+        return;
+    }
+    m_copying.copyReport(m_context, shown->result.exchange);
 }
 
 void RequestTools::resetToExample() {

@@ -44,6 +44,7 @@ public:
     void leaveCluster();    // what was meant for it is not sent to the next one
     void resetToExample();  // the current tab; the message offers Undo
     void paste();           // the clipboard, as readPastedRequest() takes it
+    void copyReport();      // of the exchange whose response is shown
     void malform(FrameFault fault);
     const QMenu& faults() const { return *m_faults; }  // an action for each
     void showFaults();
@@ -65,6 +66,8 @@ Q_SIGNALS:
 
 private:
     void fillCopies(QMenu& menu);
+    void addFormats(QMenu& menu, const std::shared_ptr<const ValueTree>& frame,
+                    const std::vector<ByteSpan>& maskedSpans, bool isMasked);
     void addFaults(QMenu& menu);
     void takePasted(const Result<PastedRequest>& pasted);
     void remarkOn(const SharedTab& tab, const SendResult& result);

@@ -105,7 +105,7 @@ void GroupsController::addActions() {
     on(ActionId::RecordGroups, [this] { m_link->toggleRecording(); });
     on(ActionId::NextRebalance, [this] { m_page->timeline().goToRebalance(1); });
     on(ActionId::PreviousRebalance, [this] { m_page->timeline().goToRebalance(-1); });
-    on(ActionId::CopySummary, [this] { m_page->copySummary(); });
+    whenShown(ActionId::CopySummary, [this] { m_page->copySummary(); });
     whenShown(ActionId::StarGroup, [this] { m_stars.toggle(m_page->group()); });
     on(ActionId::ResetOffsets, [this] { resetOffsets({id(), {m_page->group()}, selection().timeMs}); });
     on(ActionId::RecordsOfGroup, [this] { go({Page::Topics, {m_page->group()}}); });

@@ -136,6 +136,14 @@ void TrafficController::showProxy() {
     m_proxy->focusToggle();
 }
 
+void TrafficController::copyReport() {
+    if (const auto exchange = m_page->exchange().chosen()) {
+        m_copying.copyReport(context().reading, m_page->model().withMarks(exchange));
+    } else {
+        m_page->messages().showMessage(StatusKind::Info, tr("Select an exchange to copy it as a report."));
+    }
+}
+
 void TrafficController::addActions() {
     context().actions.on(ActionId::ShowProxy, this, [this] { showProxy(); });
     whenShown(ActionId::ClearTraffic, [this] { m_page->clear(); });
@@ -146,10 +154,12 @@ void TrafficController::addActions() {
             go({Page::Compose, {.exchange = exchange}, -1, {{QStringLiteral("send"), true}}});
         }
     });
+    whenShown(ActionId::CopySummary, [this] { copyReport(); });
     on(ActionId::ShowFindings, [this] { m_page->showFindings(); });
     QMenu& menu = m_page->tools().rowMenu();
     QAction* const ownEntries = menu.insertSeparator(menu.actions().constFirst());
-    for (const ActionId id : {ActionId::SendAgain, ActionId::ChooseForComparison, ActionId::CompareWithChosen}) {
+    for (const ActionId id :
+         {ActionId::SendAgain, ActionId::ChooseForComparison, ActionId::CompareWithChosen, ActionId::CopySummary}) {
         menu.insertAction(ownEntries, context().actions.action(id));
     }
     menu.addAction(tr("Save to collection"), this, [this] {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/inspector/copy_formats.h"
 #include "ui/pages/traffic/replay_window.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/workspace/page_controller.h"
@@ -40,6 +41,7 @@ private:
     void addProxy();
     void showProxyNotices();
     void showProxy();
+    void copyReport();
     void selectPending();
     void selectNearest(const Location& target);
     void replaceFeed(SourceId source, const InvestigationFeed* before);
@@ -49,6 +51,7 @@ private:
     TrafficPage* m_page;
     ProxyBar* m_proxy;
     MessageBar* m_rulesNotice;
+    Copying m_copying{this};
     SourceId m_sourceId = SourceId::Live;  // that the page shows
     std::unique_ptr<ReplayWindow> m_replay;
     std::optional<Location> m_pending;  // until its capture is read

@@ -279,7 +279,9 @@ TEST_F(InspectorTest, secretsAreMaskedInEveryViewAndCopy) {
     EXPECT_EQ(copyOf(inspector, salt, CopyFormat::Hex), QStringLiteral("032a2a"));
     EXPECT_EQ(copyOf(inspector, salt, CopyFormat::Base64), QStringLiteral("Ayoq"));
     EXPECT_FALSE(copyOf(inspector, salt, CopyFormat::HexDump).contains(QStringLiteral("aa ab")));
-    EXPECT_FALSE(copyOf(inspector, salt, CopyFormat::CArray).contains(QStringLiteral("0xaa")));
+    const QString code = copyOf(inspector, salt, CopyFormat::C);
+    EXPECT_TRUE(code.contains(QStringLiteral("0x03, 0x2a, 0x2a,")) && code.contains(QStringLiteral("salt: ***")));
+    EXPECT_TRUE(code.contains(QStringLiteral("Secrets are masked")));
     const QString explained = inspector.findChild<ExplanationPane*>()->toPlainText();
     EXPECT_TRUE(explained.contains(QStringLiteral("Show secrets"))) << explained.toStdString();
     EXPECT_FALSE(explained.contains(QStringLiteral("aa ab"))) << explained.toStdString();

@@ -262,8 +262,9 @@ TEST(CopyFormats, giveTheTextsOfANode) {
     EXPECT_EQ(copiedNode(document, code, {}, CopyFormat::Json), QStringLiteral("27"));
     EXPECT_EQ(copiedNode(document, code, {}, CopyFormat::Hex), QStringLiteral("001b"));
     EXPECT_EQ(copiedNode(document, code, {}, CopyFormat::Base64), QStringLiteral("ABs="));
-    EXPECT_EQ(copiedNode(document, code, {}, CopyFormat::CArray),
-              QStringLiteral("static const unsigned char bytes[2] = {\n    0x00, 0x1b,\n};\n"));
+    EXPECT_TRUE(copiedNode(document, code, {}, CopyFormat::Rust)
+                    .simplified()
+                    .endsWith(QStringLiteral("&[ 0x00, 0x1b, // errorCode: REBALANCE_IN_PROGRESS (27) ];")));
     EXPECT_TRUE(copiedNode(document, code, {}, CopyFormat::HexDump).startsWith(QStringLiteral("0000000d")));
     EXPECT_TRUE(copiedNode(document, {}, {}, CopyFormat::Path).isEmpty());
     EXPECT_EQ(copiedNode(document, code, {}, CopyFormat::KafkaJson), QStringLiteral("27"));
