@@ -53,6 +53,10 @@ Result<CompoundSetting> splitJaas(std::string_view text, const std::string& orig
     if (!entry && isInQuotes(text)) {
         return securityError(MessageId::BadConfig, origin + " has quotes around its value", kRemoveQuotes);
     }
+    if (!entry && text.find("\xc2\xa0") != std::string_view::npos) {
+        return securityError(MessageId::BadConfig, origin + " has a no-break space (U+00A0)",
+                             "Replace it with an ordinary space.");
+    }
     if (!entry) {
         return securityError(MessageId::BadConfig, origin + ": " + entry.error().text(),
                              "Write it as: LoginModule required username=\"NAME\" password=\"SECRET\";");

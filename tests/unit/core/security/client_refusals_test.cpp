@@ -121,6 +121,12 @@ TEST(ClientRefusals, OfAnApplicationOnlyTheLoginIsChecked) {
     EXPECT_EQ(found.front().nextStep, "Add the semicolon.");
 }
 
+TEST(ClientRefusals, ANoBreakSpaceInJaasIsNamed) {
+    const auto config = ClientConfig::parse("sasl.jaas.config=Module\u00a0required;", "f");
+    ASSERT_FALSE(config);
+    EXPECT_THAT(config.error().text(), HasSubstr("no-break space"));
+}
+
 TEST(QuotedValues, AreNamedWhereTheyFail) {
     for (const char* line : {"sasl.jaas.config=\"Module required password='hunter';\"", "security.protocol='SSL'",
                              "sasl.mechanism=\"PLAIN\""}) {
