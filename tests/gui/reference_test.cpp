@@ -94,7 +94,7 @@ TEST_F(ReferenceOfTheWindow, FromComposeAndBackAtTheSameVersion) {
     EXPECT_EQ(definition().version(), 2);
     definition().stepVersion(1);
     Q_EMIT definition().header().responseWanted(12, 3);
-    ASSERT_TRUE(waitUntil([this] { return m_window.compose().tab().isResponse(); }));
+    ASSERT_TRUE(QTest::qWaitFor([this] { return m_window.compose().tab().isResponse(); }));
     m_window.showPage(Page::Reference);
     Q_EMIT definition().header().composeWanted();
     EXPECT_FALSE(m_window.compose().tab().isResponse());
