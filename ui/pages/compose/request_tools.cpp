@@ -167,7 +167,7 @@ RequestTools::RequestTools(CurrentTab& current, RequestSender& sender, const Par
     all->addAction(tr("Paste request"), this, &RequestTools::paste);
     QMenu* copies = all->addMenu(brokerscope::icon(QStringLiteral("copy")), tr("Copy as"));
     connect(copies, &QMenu::aboutToShow, this, [this, copies] { fillCopies(*copies); });
-    all->addAction(tr("Copy as report"), this, &RequestTools::copyReport);
+    QAction* const report = all->addAction(tr("Copy as report"), this, &RequestTools::copyReport);
     all->addSeparator();
     m_faults = all->addMenu(brokerscope::icon(QStringLiteral("warning")), tr("Malform"));
     addFaults(*m_faults);
@@ -180,7 +180,8 @@ RequestTools::RequestTools(CurrentTab& current, RequestSender& sender, const Par
     all->addSeparator();
     all->addAction(tr("Save conversation as collection…"), this, &RequestTools::conversationSaveRequested);
     setMenu(all);
-    connect(&parts.tabs, &TabController::currentChanged, this, [this, all, reset, firstOfRequests] {
+    connect(&parts.tabs, &TabController::currentChanged, this, [this, all, reset, report, firstOfRequests] {
+        report->setVisible(!m_current->isResponse());
         reset->setText(m_current->isResponse() ? tr("Reset to original") : tr("Reset to example"));
         for (QAction* action : all->actions().mid(firstOfRequests)) {
             action->setVisible(!m_current->isResponse());
