@@ -7,6 +7,8 @@
 
 namespace brokerscope {
 
+struct GroupLag;
+
 // What happened in a period, for a ticket: the events, oldest first, with their start, end, cost and cause.
 struct EventSummary {
     struct Entry {
