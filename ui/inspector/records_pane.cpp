@@ -32,7 +32,7 @@ namespace {
 
 constexpr std::size_t kMostSets = 200;
 constexpr int kHeaderBorders = 3;  // pixels
-constexpr int kMostSpans = 1000;  // rows of remarks that are drawn over several columns
+constexpr int kMostSpans = 1000;   // rows of remarks that are drawn over several columns
 
 QTableView* makeTable(RecordTableModel& model, QWidget* parent) {
     QTableView* table = makePlainTable(model, "records", RecordsPane::tr("Records"), parent);
@@ -41,6 +41,18 @@ QTableView* makeTable(RecordTableModel& model, QWidget* parent) {
     table->setItemDelegate(new RecordRowDelegate(table));
     growColumns(*table).setStretchedColumn(RecordTableModel::ValueColumn);
     return table;
+}
+
+// At the right end of the header of Value, where it costs no row.
+void placeRecordFormat(const QTableView& table, QWidget& format) {
+    const QHeaderView& header = *table.horizontalHeader();
+    const int column = RecordTableModel::ValueColumn;
+    const int right = std::min(header.sectionViewportPosition(column) + header.sectionSize(column), header.width());
+    const int width = format.minimumSizeHint().width() + Metrics::Spacing;
+    const QPoint corner =
+        header.mapTo(format.parentWidget(), QPoint(std::max(0, right - width - (Metrics::Spacing / 2)), 1));
+    format.setGeometry({corner, QSize(width, header.height() - kHeaderBorders)});
+    format.raise();
 }
 
 QString controlSentence(const RecordList::Row& row) {
@@ -70,9 +82,11 @@ RecordsPane::RecordsPane(SelectionLink& link, QWidget* parent)
     layout->addWidget(m_table, 1);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &RecordsPane::chooseRecord);
     m_table->installEventFilter(this);
-    connect(m_table->horizontalHeader(), &QHeaderView::sectionResized, this, &RecordsPane::placeFormat);
-    connect(m_table->horizontalHeader(), &QHeaderView::geometriesChanged, this, &RecordsPane::placeFormat);
-    connect(m_table->horizontalScrollBar(), &QScrollBar::valueChanged, this, &RecordsPane::placeFormat);
+    // The header also emits these while the pane is being destroyed.
+    const auto place = [table = m_table, format = m_form] { placeRecordFormat(*table, *format); };
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionResized, m_form, place);
+    connect(m_table->horizontalHeader(), &QHeaderView::geometriesChanged, m_form, place);
+    connect(m_table->horizontalScrollBar(), &QScrollBar::valueChanged, m_form, place);
     connect(m_table, &QTableView::activated, this, &RecordsPane::recordOpened);
     connect(&link, &SelectionLink::selectionChanged, this, [this](const LinkedSelection&, const QObject* origin) {
         if (origin != this) {
@@ -147,20 +161,9 @@ void RecordsPane::resizeEvent(QResizeEvent* event) {
 
 bool RecordsPane::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Move) {
-        placeFormat();
+        placeRecordFormat(*m_table, *m_form);
     }
     return QWidget::eventFilter(watched, event);
-}
-
-// At the right end of the header of Value, where it costs no row.
-void RecordsPane::placeFormat() {
-    const QHeaderView& header = *m_table->horizontalHeader();
-    const int column = RecordTableModel::ValueColumn;
-    const int right = std::min(header.sectionViewportPosition(column) + header.sectionSize(column), header.width());
-    const int width = m_form->minimumSizeHint().width() + Metrics::Spacing;
-    const QPoint corner = header.mapTo(this, QPoint(std::max(0, right - width - (Metrics::Spacing / 2)), 1));
-    m_form->setGeometry({corner, QSize(width, header.height() - kHeaderBorders)});
-    m_form->raise();
 }
 
 // A narrow pane gives its width to the values, and the name of the partition a row of its own if the bar is full.

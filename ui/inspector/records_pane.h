@@ -60,7 +60,6 @@ private:
 
     void setUpBar(TitleBar& bar);
     void fitToWidth();
-    void placeFormat();
     void findSets();
     void addSet(const NodeRef& set);
     void readSet(int set);
