@@ -169,6 +169,14 @@ QString DraftCells::valueText(const DraftRow& row) const {
         return withMeaning(name.isEmpty() ? tr("topic name") : withMeaning(shownText(name), tr("ID unknown")),
                            overrideText(row));
     }
+    // A request from the history has the name beside an id that the cluster may not know.
+    if (const auto* id = std::get_if<Uuid>(&value); id != nullptr && m_draft.asksForTopic(row)) {
+        const QString idText = QString::fromStdString(id->toString());
+        const QString name = m_values.editValue(*m_draft.rows->topicCounterpart(row)).toString();
+        if (!name.isEmpty() && !m_draft.names.topicById.contains(idText)) {
+            return withMeaning(withMeaning(shownText(name), idText), overrideText(row));
+        }
+    }
     const bool isList = m_values.editorOf(row) == EditorKind::ListChoice && row.field->isArray;
     if (isList && std::holds_alternative<DraftNull>(value) && writesNullAsEmpty(*row.field, m_draft.versionOf(row))) {
         const DraftValue written = std::make_unique<DraftArray>();
