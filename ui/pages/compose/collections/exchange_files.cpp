@@ -115,7 +115,8 @@ std::string requestFileText(const Exchange& exchange, const ReadingContext& cont
         request.target = keepsTarget && !annotation->target.empty() ? annotation->target : "auto";
     }
     const auto tree = requestTree(registry, exchange, {}, context.limits());
-    if (auto drafts = draftsOfFrame(registry, tree); drafts && !tree->hasErrors()) {
+    const bool hasFaultyBatch = exchange.apiKey == api_key::kProduce && exchange.requestDiagnostics > 0;
+    if (auto drafts = draftsOfFrame(registry, tree); drafts && !tree->hasErrors() && !hasFaultyBatch) {
         makeRepeatable(drafts->body, exchange);
         ComposedRequest fields = request.clone();
         fields.apiKey = drafts->body.spec->apiKey.value_or(-1);

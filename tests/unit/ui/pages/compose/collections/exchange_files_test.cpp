@@ -62,7 +62,10 @@ TEST_F(ExchangeFiles, WhatFieldsCannotReproduceIsSavedAsBytes) {
     Exchange truncated = testing::heartbeat();
     truncated.request = std::make_shared<const ByteBuffer>(*fromHex("0000000c 000c 0000 00000007 0000 0007"));
     const Exchange variable = request("Heartbeat", 0, R"({"groupId": "{{runId}}"})");
-    const RequestFolder folder = filesOf({truncated, variable});
+    Exchange faultyBatch = produce();
+    faultyBatch.requestDiagnostics = 1;
+    const RequestFolder folder = filesOf({truncated, variable, faultyBatch});
+    EXPECT_EQ(folder.content.files.at(2).second, "raw: " + toHex(*faultyBatch.request) + '\n');
     EXPECT_EQ(folder.content.files.at(0).second, "raw: " + toHex(*truncated.request) + '\n');
     EXPECT_EQ(folder.content.files.at(1).second, "raw: " + toHex(*variable.request) + '\n');
 }
