@@ -448,7 +448,7 @@ TEST_F(ComposeConversation, TransactionVersion2StartsWithProduceAndIsSavedWithou
     EXPECT_GE(m_page.version(), 12);
     const QTreeView* form = m_page.request().findChild<DraftTree*>();
     EXPECT_EQ(m_window.focusWidget(), form);
-    EXPECT_EQ(form->currentIndex().siblingAtColumn(0), at("topicData[0].topicId"));
+    EXPECT_EQ(form->currentIndex().siblingAtColumn(0), at("topicData[0]"));  // which stands for its topic
     set("topicData[0].topicId", name());
     EXPECT_THAT(editableBodyToJson(m_page.draft().storedBody()).text, Not(HasSubstr("timestamp")));
     EXPECT_THAT(send("Send Produce"), EndsWith("-0 @ 2, 1 record"));
@@ -456,9 +456,9 @@ TEST_F(ComposeConversation, TransactionVersion2StartsWithProduceAndIsSavedWithou
     EXPECT_GE(m_page.version(), 5);
     EXPECT_EQ(replay(), "3 of 3 requests passed.");
     const QDir saved(QDir(m_folder.path()).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot).value(0).filePath());
-    EXPECT_THAT(
-        readCollectionFile(saved.filePath(QStringLiteral("2-Produce.request")).toStdString()).value(),
-        AllOf(HasSubstr(R"("value": "Hello, Kafka")"), HasSubstr("{{producerId}}"), Not(HasSubstr("timestamp"))));
+    EXPECT_THAT(readCollectionFile(saved.filePath(QStringLiteral("2-Produce.request")).toStdString()).value(),
+                AllOf(HasSubstr(R"("value": "Hello, Kafka")"), HasSubstr("{{producerId}}"),
+                      HasSubstr(R"("name": "talk-)"), Not(HasSubstr("timestamp"))));
 }
 
 TEST_F(ComposeConversation, ATransactionIsAborted) {

@@ -50,6 +50,19 @@ void useVariables(ConversationJson& json, const std::string& field, const Variab
     }
 }
 
+// With names, the file also works after its topics were created again.
+void nameProducedTopics(ConversationJson& topics, const ClusterSnapshot& cluster) {
+    for (ConversationJson& topic : topics) {
+        const auto id = Uuid::fromString(topic.value("topicId", ""));
+        if (const TopicInfo* known = id ? cluster.topic(*id) : nullptr) {
+            topic.erase("topicId");
+            ConversationJson named{{"name", known->name}};
+            named.update(topic);
+            topic = std::move(named);
+        }
+    }
+}
+
 // The error code for which a request is retried, since a coordinator may still be loading, or finishing the previous
 // transaction. Empty: none.
 std::string retriedErrorPath(const ConversationTurn& turn, const ConversationJson& rule) {
@@ -81,6 +94,9 @@ std::string replayFile(const ConversationTurn& turn, const ConversationJson& rul
                     : "";
     }
     ConversationJson body = ConversationJson::parse(toJson(turn.request), nullptr, false);
+    if (turn.api == "Produce" && body.contains("topicData")) {
+        nameProducedTopics(body["topicData"], turn.cluster);
+    }
     useVariables(body, {}, scope, turn.sentMs);
     return fmt::format("{}\n{}\n", text, conversationText(body, 2));
 }
