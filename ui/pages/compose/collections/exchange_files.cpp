@@ -12,6 +12,7 @@
 #include "core/schema/definitions/api_keys.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/embedded_values.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/request_draft.h"
 
 #include <QCoreApplication>
