@@ -416,8 +416,8 @@ TEST_F(KeptRequests, ARequestGoesFromTheHistoryIntoACollectionAndARecording) {
     QTest::keyClick(today.focusWidget(), Qt::Key_Down);
     ASSERT_TRUE(waitUntil([&] { return history.list().hasFocus() && history.list().currentIndex().isValid(); }));
     QTest::keyClick(today.focusWidget(), Qt::Key_Return);
-    ASSERT_TRUE(waitUntil([&] { return today.compose().response().inspector().tree() != nullptr; }));
-    EXPECT_EQ(today.compose().version(), 12);
+    ASSERT_TRUE(waitUntil([&] { return today.compose().version() == 12; }));
+    EXPECT_NE(today.compose().response().inspector().tree(), nullptr);
 
     CollectionPanel& collection = today.compose().collection();
     triggerAndNameFile(today, ActionId::SaveRequestAs, path("checks/brokers.request"));
