@@ -3,6 +3,7 @@
 #include "core/payloads/payload_framing.h"
 #include "core/records/record_reader.h"
 
+#include "core/workbench/preview/written_records.h"
 #include <fmt/ranges.h>
 #include <map>
 #include <set>
@@ -186,7 +187,7 @@ void previewProduce(PreviewBuilder& out, const NodeRef& request) {
         if (entry.topic == entry.topicId.toString()) {
             out.warn(fmt::format("Topic ID {} is not in the metadata of the destination.", entry.topic));
         }
-        const std::int64_t count = recordSetExtent(bytesField(entry.node, "records")).records;
+        const std::int64_t count = writtenRecordCount(bytesField(entry.node, "records"), out.source().settings.limits);
         out.add({"partition " + entry.name(), "new records", std::nullopt,
                  count > 0 ? std::to_string(count) : kUnknownEffectValue,
                  previewedRecords(bytesField(entry.node, "records"))});

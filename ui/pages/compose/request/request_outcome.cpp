@@ -1,7 +1,7 @@
 #include "ui/pages/compose/request/request_outcome.h"
 
 #include "core/exchange/brokers/node_values.h"
-#include "core/records/record_reader.h"
+#include "core/workbench/preview/written_records.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/request/request_objects.h"
@@ -45,30 +45,17 @@ QString shortList(const QStringList& items) {
                                      : first;
 }
 
-// False: some of the records cannot be read.
-bool addRecordCount(RecordReader& reader, ByteView records, std::uint64_t& count) {
-    bool isWhole = true;
-    BatchIterator iterator(records);
-    for (BatchEntry entry; iterator.next(entry);) {
-        for (reader.open(entry); reader.next();) {
-            ++count;
-        }
-        const bool hasErrors = std::ranges::count(reader.takeRemarks(), Severity::Error, &Diagnostic::severity) > 0;
-        isWhole = isWhole && !hasErrors && (entry.kind == EntryKind::Batch || entry.kind == EntryKind::Message);
-    }
-    return isWhole;
-}
-
 QString produceQuestion(const NodeRef& body, const EntityNames& names, const Limits& limits) {
     QStringList partitions;
     std::uint64_t count = 0;
     bool isCounted = true;
-    RecordReader reader(limits);
     for (const NodeRef& topic : elementsField(body, "topicData")) {
         for (const NodeRef& partition : elementsField(topic, "partitionData")) {
             partitions.append(QString::fromStdString(elementLabel(partition, topicLookup(names))));
             const auto records = partition.findField("records");
-            isCounted = addRecordCount(reader, records ? records->content() : ByteView(), count) && isCounted;
+            const std::int64_t written = writtenRecordCount(records ? records->content() : ByteView(), limits);
+            count += static_cast<std::uint64_t>(written);
+            isCounted = isCounted && written > 0;
         }
     }
     const QString records = OutcomeTexts::tr("records");
