@@ -75,9 +75,35 @@ private:
     const QTreeView& m_tree;
 };
 
+class TintedHeader : public QHeaderView {
+public:
+    TintedHeader(const std::array<std::optional<int>, 2>& tints, QWidget* parent)
+        : QHeaderView(Qt::Horizontal, parent), m_tints(tints) {
+        setStretchLastSection(true);
+        setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    }
+
+protected:
+    void paintSection(QPainter* painter, const QRect& area, int column) const override {
+        constexpr int kLineHeight = 3;
+        painter->save();
+        QHeaderView::paintSection(painter, area, column);
+        painter->restore();
+        const std::optional<int> tint = m_tints[column == ComparisonModel::RightColumn ? 1 : 0];
+        if (tint && column != ComparisonModel::FieldColumn) {
+            painter->fillRect(area.adjusted(0, area.height() - kLineHeight, -1, 0),
+                              Palette::of(palette()).tintFor(*tint));
+        }
+    }
+
+private:
+    const std::array<std::optional<int>, 2>& m_tints;
+};
+
 }  // namespace
 
 ComparisonTree::ComparisonTree(ComparisonModel& model, QWidget* parent) : QTreeView(parent), m_model(model) {
+    setHeader(new TintedHeader(m_tints, this));
     setModel(&model);
     setItemDelegate(new ComparisonDelegate(*this));
     setAccessibleName(tr("Differences"));
@@ -93,6 +119,11 @@ ComparisonTree::ComparisonTree(ComparisonModel& model, QWidget* parent) : QTreeV
     connect(&model, &QAbstractItemModel::modelReset, this, &ComparisonTree::expandGroups);
     connect(header(), &QHeaderView::sectionResized, this, [this] { scheduleDelayedItemsLayout(); });
     connect(this, &QTreeView::expanded, this, &ComparisonTree::fitColumns);
+}
+
+void ComparisonTree::setTints(std::optional<int> left, std::optional<int> right) {
+    m_tints = {left, right};
+    header()->viewport()->update();
 }
 
 void ComparisonTree::expandGroups() {

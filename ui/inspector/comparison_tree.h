@@ -2,6 +2,9 @@
 
 #include <QTreeView>
 
+#include <array>
+#include <optional>
+
 namespace brokerscope {
 
 class ComparisonModel;
@@ -15,6 +18,9 @@ public:
     // The model is not owned.
     explicit ComparisonTree(ComparisonModel& model, QWidget* parent = nullptr);
 
+    // The colours of two clusters, which underline the titles of their columns.
+    void setTints(std::optional<int> left, std::optional<int> right);
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
     void drawRow(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
@@ -25,6 +31,7 @@ private:
     void fitColumns();
 
     ComparisonModel& m_model;
+    std::array<std::optional<int>, 2> m_tints;
 };
 
 }  // namespace brokerscope

@@ -77,6 +77,10 @@ ComparisonView::ComparisonView(QWidget* parent)
     }
 }
 
+QTreeView& ComparisonView::tree() const {
+    return *m_tree;
+}
+
 void ComparisonView::showNote(const QString& note) {
     m_work.cancel();
     tellJob(*this, {});
@@ -94,15 +98,16 @@ void ComparisonView::showNote(const QString& note) {
 
 void ComparisonView::compare(ComparedMessage left, ComparedMessage right) {
     showNote({});
-    std::array titles{left.title.split(u' '), right.title.split(u' ')};
+    m_messages = {std::move(left), std::move(right)};
+    std::array titles{m_messages[0].title.split(u' '), m_messages[1].title.split(u' ')};
     // Narrow columns have room only for what distinguishes the sides.
-    while (m_sides->isHidden() && titles[0].size() > 1 && titles[1].size() > 1 &&
+    while (m_sides->isHidden() && !areClusters() && titles[0].size() > 1 && titles[1].size() > 1 &&
            titles[0].front() == titles[1].front()) {
         titles[0].removeFirst();
         titles[1].removeFirst();
     }
     m_model->setTitles(titles[0].join(u' '), titles[1].join(u' '));
-    m_messages = {std::move(left), std::move(right)};
+    m_tree->setTints(m_messages[0].cluster.tint, m_messages[1].cluster.tint);
     for (std::size_t side = 0; side < m_messages.size(); ++side) {
         m_bytes[side]->setTitle(m_messages[side].title);
         connect(m_messages[side].document.get(), &OpenDocument::secretsShown, this, &ComparisonView::followSecrets);
@@ -120,14 +125,15 @@ void ComparisonView::start() {
     m_work.start(
         this,
         [copies = std::array{copyForComparison(*m_messages[0].document), copyForComparison(*m_messages[1].document)},
-         withEqual = m_showEqual->isChecked()](const CancelToken& cancel) {
-            return std::make_shared<const ComparisonRows>(compareDocuments(copies, withEqual, cancel));
+         withEqual = m_showEqual->isChecked(), ofClusters = areClusters()](const CancelToken& cancel) {
+            return std::make_shared<const ComparisonRows>(compareDocuments(copies, withEqual, cancel, ofClusters));
         },
         [this](const std::shared_ptr<const ComparisonRows>& rows) {
             tellJob(*this, {});
             showRows(rows);
             followSecrets();
             step(false);
+            Q_EMIT compared();
         });
 }
 

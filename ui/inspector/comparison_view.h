@@ -2,6 +2,7 @@
 
 #include "core/base/bytes.h"
 #include "ui/models/base/pool_work.h"
+#include "ui/style/cluster_label.h"
 
 #include <QFrame>
 
@@ -17,6 +18,7 @@ namespace brokerscope {
 
 class ComparedBytes;
 class ComparisonModel;
+class ComparisonTree;
 class EmptyPage;
 class OpenDocument;
 class TitleBar;
@@ -26,6 +28,7 @@ struct ComparisonRows;
 struct ComparedMessage {
     QString title;  // "tiny, frame 9"
     std::shared_ptr<OpenDocument> document;
+    ClusterLabel cluster = {};  // between two clusters, their addresses and broker ids are expected to differ
 };
 
 // The differences between two messages, beside the bytes of both. A row marks its bytes on both sides, and a byte
@@ -45,7 +48,7 @@ public:
 
     TitleBar& bar() const { return *m_bar; }  // its heading is "12 differences"
     ComparisonModel& model() const { return *m_model; }
-    QTreeView& tree() const { return *m_tree; }
+    QTreeView& tree() const;
     ComparedBytes& left() const { return *m_bytes[0]; }
     ComparedBytes& right() const { return *m_bytes[1]; }
     // Selects the next real difference, around the end; or the one before.
@@ -55,10 +58,12 @@ public:
 
 Q_SIGNALS:
     void pathHovered(const QString& text);
+    void compared();  // the rows are shown
     // The bytes of the selected row in the right message; of a compressed record, those of its batch's records.
     void rightBytesSelected(const brokerscope::ByteSpan& span);
 
 private:
+    bool areClusters() const { return m_messages[0].cluster.profileId != m_messages[1].cluster.profileId; }
     void start();
     void showRows(const std::shared_ptr<const ComparisonRows>& rows);
     void showSummary();
@@ -69,7 +74,7 @@ private:
     LatestWork m_work;
     std::array<ComparedMessage, 2> m_messages;
     ComparisonModel* m_model;
-    QTreeView* m_tree;
+    ComparisonTree* m_tree;
     TitleBar* m_bar;
     QPushButton* m_showEqual;
     QStackedWidget* m_pages;

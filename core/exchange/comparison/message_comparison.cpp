@@ -252,11 +252,12 @@ private:
         if (isBoth && m_options.isCounterpart && m_options.isCounterpart(left, right)) {
             return;
         }
-        if (const auto expected = expectedDifference(left, right)) {
+        auto expected = expectedDifference(left, right);
+        if (!expected && isBoth && m_options.alsoExpected) {
+            expected = m_options.alsoExpected(left, right);
+        }
+        if (expected) {
             addExpected(values, *expected);
-        } else if (isBoth && m_options.isAddress && m_options.isAddress(left)) {
-            addExpected(values,
-                        {.kind = ExpectedDifference::Kind::Address, .why = "each cluster has its own addresses"});
         } else {
             if (isBoth && hasContent(left) && hasContent(right) && !isSecret(left) && !isSecret(right)) {
                 narrowToDifference(values);

@@ -65,7 +65,8 @@ struct MessageComparisonOptions {
     // For a replay, in which the cluster has assigned other IDs. Empty: keys and values stand for themselves.
     KeyText keyText = {};
     std::function<bool(const NodeRef& left, const NodeRef& right)> isCounterpart = {};
-    std::function<bool(const NodeRef&)> isAddress = {};  // true: a difference is expected
+    // For the messages of two clusters (cluster_differences.h). Gets two valid nodes with unequal values.
+    std::function<std::optional<ExpectedDifference>(const NodeRef& left, const NodeRef& right)> alsoExpected = {};
 };
 
 // The one comparison of two messages, which may be malformed and of different versions. It descends into record

@@ -1,11 +1,11 @@
 #include "core/workbench/recordings/exchange_differences.h"
 
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/comparison/cluster_differences.h"
 #include "core/exchange/comparison/message_comparison.h"
 #include "core/exchange/document/record_node.h"
 #include "core/exchange/topic_names.h"
 #include "core/payloads/payload_framing.h"
-#include "core/schema/overlays.h"
 #include "core/schema/overlays/field_meaning.h"
 #include "core/text/document_secrets.h"
 #include "core/value/json_text.h"
@@ -25,34 +25,6 @@ std::string quotedJson(std::string_view text) {
     std::string out;
     appendJsonString(out, text);
     return out;
-}
-
-// "topics[0].partitions[12].name" -> "topics[].partitions[].name"
-std::string withoutIndices(std::string_view path) {
-    std::string pattern;
-    bool isIndex = false;
-    for (const char character : path) {
-        isIndex = isIndex && character != ']';
-        if (!isIndex) {
-            pattern += character;
-        }
-        isIndex = isIndex || character == '[';
-    }
-    return pattern;
-}
-
-// Whether a value is part of where a broker listens.
-bool isAddress(const SchemaRegistry& registry, const NodeRef& node) {
-    const auto& layouts = node.tree().layouts;
-    if (layouts.empty()) {
-        return false;
-    }
-    const std::string path = withoutIndices(node.path());
-    const auto endpoints = registry.overlays().endpoints(layouts.back()->spec->name);
-    return std::ranges::any_of(endpoints, [&path](const EndpointFacts& endpoint) {
-        const std::string before = endpoint.structPath.empty() ? std::string() : endpoint.structPath + '.';
-        return path == before + endpoint.host || path == before + endpoint.port;
-    });
 }
 
 std::string scopedPath(std::string_view scope, const std::string& path) {
@@ -177,7 +149,9 @@ MessageComparisonOptions messageOptions(const SchemaRegistry& registry, const Co
         result.isCounterpart = [identities, request](const NodeRef& recorded, const NodeRef& now) {
             return identities->isCounterpart(recorded, request, now);
         };
-        result.isAddress = [&registry](const NodeRef& node) { return isAddress(registry, node); };
+        result.alsoExpected = [&registry](const NodeRef& recorded, const NodeRef& now) {
+            return expectedAddress(registry, recorded, now);
+        };
     }
     return result;
 }

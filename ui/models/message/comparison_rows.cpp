@@ -1,6 +1,7 @@
 #include "ui/models/message/comparison_rows.h"
 
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/comparison/cluster_differences.h"
 #include "core/records/compression/compression_type.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/comparison_texts.h"
@@ -147,12 +148,18 @@ std::shared_ptr<OpenDocument> copyForComparison(const OpenDocument& document) {
 }
 
 ComparisonRows compareDocuments(const std::array<std::shared_ptr<OpenDocument>, 2>& copies, bool withEqual,
-                                const CancelToken& cancel) {
+                                const CancelToken& cancel, bool areClusters) {
+    const DocumentContext& context = copies[0]->context();
+    MessageComparisonOptions options{
+        .withEqual = withEqual, .maxDecompressed = context.limits.decompressed, .cancel = cancel};
+    if (areClusters) {
+        options.alsoExpected = [registry = context.registry](const NodeRef& left, const NodeRef& right) {
+            return expectedBetweenClusters(*registry, left, right);
+        };
+    }
     ComparisonRows result;
     result.documents = copies;
-    result.comparison = compareMessages(
-        comparedSideOf(*copies[0]), comparedSideOf(*copies[1]),
-        {.withEqual = withEqual, .maxDecompressed = copies[0]->context().limits.decompressed, .cancel = cancel});
+    result.comparison = compareMessages(comparedSideOf(*copies[0]), comparedSideOf(*copies[1]), options);
     RowBuilder builder(result, withEqual);
     for (std::size_t i = 0; i < result.comparison.fields.size() && !cancel.isCancelled(); ++i) {
         builder.add(i);

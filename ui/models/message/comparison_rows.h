@@ -39,8 +39,9 @@ struct ComparisonRows {
 
 // A copy of the document for compareDocuments(). Keys and values of records stay bytes in it. GUI thread.
 std::shared_ptr<OpenDocument> copyForComparison(const OpenDocument& document);
-// Work for a thread of the pool, which has the copies to itself until this returns.
+// Work for a thread of the pool, which has the copies to itself until this returns. `areClusters`: the two
+// messages are of different clusters.
 ComparisonRows compareDocuments(const std::array<std::shared_ptr<OpenDocument>, 2>& copies, bool withEqual,
-                                const CancelToken& cancel);
+                                const CancelToken& cancel, bool areClusters = false);
 
 }  // namespace brokerscope
