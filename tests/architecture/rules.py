@@ -35,7 +35,8 @@ ui/forms
 ui/inspector/search ui/inspector
 ui/parts/exchanges ui/parts
 ui/workspace
-ui/pages/cluster ui/pages/compose/collections ui/pages/compose/history ui/pages/compose/tabs ui/pages/compose/request
+ui/pages/cluster ui/pages/compose/clusters
+    ui/pages/compose/collections ui/pages/compose/history ui/pages/compose/tabs ui/pages/compose/request
     ui/pages/compose/response ui/pages/compose/conversation ui/pages/compose ui/pages/files ui/pages/groups/models
     ui/pages/groups/drawing ui/pages/groups/timeline
     ui/pages/groups/overview ui/pages/groups/details ui/pages/groups/stars ui/pages/groups
@@ -86,6 +87,7 @@ MAY_SEND = [
     "core/workbench/collections/request_series.", "core/workbench/check_job.", "core/workbench/collections/", "core/workbench/recordings/recording_replay.",
     "ui/pages/compose/all_versions_window.", "ui/pages/compose/repeat_window.", "ui/pages/compose/series_window.",
     "ui/pages/compose/conversation/conversations.", "ui/pages/compose/request/send_confirmation.", "ui/pages/compose/tabs/request_sender.",
+    "ui/pages/compose/clusters/cluster_pair.", "ui/pages/compose/collections/second_run.",
     "ui/pages/compose/compose_page.h", "app/cli/requests/send_command.",
     # Writes.
     "core/workbench/produce/producer_requests.", "core/workbench/groups/reset_writes.",

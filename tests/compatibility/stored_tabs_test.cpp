@@ -76,6 +76,16 @@ TEST(StoredTabFormats, Format1WithResponses) {
     EXPECT_EQ(stored.tabs[1].request->raw.value().size(), 13U);
 }
 
+TEST(StoredTabFormats, Format1WithASecondCluster) {
+    const std::string path = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/tabs_format_1_clusters.jsonl";
+    const StoredTabs stored = TabFile(path, SchemaRegistry::embedded()).load({});
+    ASSERT_EQ(stored.tabs.size(), 2U);
+    EXPECT_EQ(stored.tabs[0].alsoSendTo, "staging");
+    EXPECT_EQ(stored.tabs[0].isVersionChosen, true);
+    EXPECT_EQ(stored.tabs[1].alsoSendTo, "");
+    EXPECT_EQ(stored.tabs[1].isVersionChosen, std::nullopt);
+}
+
 TEST(StoredTabFormats, TheTabsOfA97491c4) {
     const std::string path = BROKERSCOPE_SOURCE_DIR "/tests/compatibility/a97491c4/data/tabs.jsonl";
     const StoredTabs stored = TabFile(path, SchemaRegistry::embedded()).load({});

@@ -107,7 +107,9 @@ TEST_F(ComposeExamples, ProduceWritesItsRecordStampedAtSendTime) {
 }
 
 TEST_F(ComposeExamples, ATimestampThatTheUserEnteredIsSent) {
+    createTopic();
     open(api_key::kProduce);
+    set("topicData[0].topicId", m_topic);
     set("topicData[0].partitionData[0].records[0].records[0].timestamp", 1234);
     set("topicData[0].partitionData[0].index", 99);
     m_page.sendNow(true);

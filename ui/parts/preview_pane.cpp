@@ -1,95 +1,29 @@
 #include "ui/parts/preview_pane.h"
 
-#include "core/base/strings/diagnostic_line.h"
-#include "ui/models/base/value_format.h"
-#include "ui/parts/effect_rows.h"
 #include "ui/style/destructive_button.h"
 #include "ui/style/metrics.h"
-#include "ui/widgets/message_bar.h"
-#include "ui/widgets/tables/text_table.h"
 #include "ui/widgets/title_bar.h"
+
 #include <QBoxLayout>
-#include <QHeaderView>
 #include <QKeyEvent>
+
 #include <algorithm>
 
 namespace brokerscope {
-namespace {
-
-// The distinct ones of all previews. A run may have many, and the table needs the room.
-template <typename Select>
-QStringList distinctSentences(const std::vector<WritePreview>& previews, const Select& select, qsizetype maxOfRun) {
-    QStringList all;
-    for (const WritePreview& preview : previews) {
-        std::ranges::transform(select(preview), std::back_inserter(all), effectText);
-    }
-    all.removeDuplicates();
-    if (const qsizetype more = all.size() - maxOfRun; more > 0 && previews.size() > 1) {
-        all = all.first(maxOfRun) << PreviewPane::tr("%1 more in the tooltips of the Request column.").arg(more);
-    }
-    return all;
-}
-
-// "No value would change" is about one request, and stands in its row if there are several.
-std::vector<std::string> bannerSentences(const WritePreview& preview) {
-    return preview.effects.empty() && !preview.origin.label.empty() && preview.problems.empty() ? preview.warnings
-                                                                                                : preview.sentences();
-}
-
-// The keys and values of a single Produce to a few partitions, for which a cell is too narrow.
-QStringList producedRecordLines(const std::vector<WritePreview>& previews) {
-    constexpr std::size_t kMaxPartitionsInBanner = 3;
-    QStringList lines;
-    if (previews.size() != 1 || previews[0].api != "Produce" || previews[0].effects.size() > kMaxPartitionsInBanner) {
-        return lines;
-    }
-    for (const WriteEffect& effect : previews[0].effects) {
-        if (!effect.note.empty()) {
-            lines << effectText(previews[0].effects.size() > 1 ? effect.resource + ": " + effect.note : effect.note);
-        }
-    }
-    return lines;
-}
-
-}  // namespace
 
 PreviewPane::PreviewPane(QWidget* parent)
     : QFrame(parent)
     , m_title(new TitleBar(tr("Before you send"), TitleBar::Height::Panel, this))
-    , m_banner(new MessageBar(this))
-    , m_effects(new TextTable({{"resource", tr("Resource")},
-                               {"name", tr("Name")},
-                               {"now", tr("Now")},
-                               {"after", tr("After")},
-                               {"note", tr("Note")},
-                               {"request", tr("Request")}},
-                              0, 0, this))
-    , m_table(m_effects->makeView("effects-of-the-request", tr("Effects of the request"), this))
-    , m_destination(new QLabel(this))
+    , m_parts(new QVBoxLayout)
+    , m_first(addPart())
     , m_send(new QPushButton(this))
     , m_cancel(new QPushButton(tr("Cancel"), this))
-    , m_waiver(new QCheckBox(tr("Don't ask again"), this))
-    , m_incremental(new QLabel(this)) {
+    , m_waiver(new QCheckBox(tr("Don't ask again"), this)) {
     setFrameShape(QFrame::StyledPanel);
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
-    m_banner->hideCloseButton();
-    m_table->setFrameShape(QFrame::NoFrame);
-    m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_table->setTextElideMode(Qt::ElideMiddle);
-    m_table->horizontalHeader()->moveSection(EffectRequest, 0);
-    m_destination->setTextFormat(Qt::PlainText);
-    m_destination->setWordWrap(true);
-    m_destination->setForegroundRole(QPalette::PlaceholderText);
     m_send->setDefault(true);
-    m_incremental->setTextFormat(Qt::RichText);
-    m_incremental->setWordWrap(true);
-    m_incremental->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
-    m_incremental->setText(
-        QStringLiteral("<a href='#'>%1</a>").arg(tr("Keep the other settings, with IncrementalAlterConfigs")));
     m_waiver->hide();
-    m_delay.setSingleShot(true);
-    m_delay.callOnTimeout(this, &PreviewPane::review);
     connect(m_cancel, &QPushButton::clicked, this, &PreviewPane::withdraw);
     connect(m_send, &QPushButton::clicked, this, [this] {
         if (m_isAsking) {
@@ -97,39 +31,46 @@ PreviewPane::PreviewPane(QWidget* parent)
             Q_EMIT confirmed();
         }
     });
-    connect(m_incremental, &QLabel::linkActivated, this, &PreviewPane::incrementalRequested);
-    setUpLayout();
-    hide();
-}
-
-void PreviewPane::setUpLayout() {
     setTabOrder(m_send, m_cancel);
     auto* buttons = new QHBoxLayout;
+    buttons->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, Metrics::Spacing);
+    buttons->setSpacing(Metrics::Spacing);
     buttons->addWidget(m_send);
     buttons->addWidget(m_cancel);
     buttons->addWidget(m_waiver);
     buttons->addStretch();
-    auto* footer = new QVBoxLayout;
-    footer->setContentsMargins(Metrics::Spacing, Metrics::Spacing / 2, Metrics::Spacing, Metrics::Spacing);
-    footer->setSpacing(Metrics::Spacing);
-    footer->addWidget(m_incremental);
-    footer->addWidget(m_destination);
-    footer->addLayout(buttons);  // last, so that they stay in place when the preview arrives
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
     layout->setSpacing(0);
     layout->addWidget(m_title);
-    layout->addWidget(m_banner);
-    layout->addWidget(m_table, 1);
-    layout->addLayout(footer);
+    layout->addLayout(m_parts, 1);
+    layout->addLayout(buttons);  // last, so that they stay in place when the preview arrives
+    hide();
 }
 
-void PreviewPane::ask(WriteQuestion question) {
-    m_question = std::move(question);
-    m_review.cancel();
-    m_previews.clear();
-    m_delay.start(m_question.delayMs);
-    showPreviews(false);
+ClusterPreview* PreviewPane::addPart() {
+    auto* part = new ClusterPreview(this);
+    m_parts->addWidget(part, 1);
+    connect(part, &ClusterPreview::reviewed, this, &PreviewPane::followReview);
+    connect(part, &ClusterPreview::incrementalRequested, this, &PreviewPane::incrementalRequested);
+    return part;
+}
+
+void PreviewPane::ask(WriteQuestion question, std::optional<WriteQuestion> ofSecondCluster) {
+    m_first->ask(std::move(question));
+    m_hasSecond = ofSecondCluster.has_value();
+    if (ofSecondCluster) {
+        if (m_second == nullptr) {
+            m_second = addPart();
+            setTabOrder(&m_first->table(), &m_second->table());
+        }
+        m_second->ask(std::move(*ofSecondCluster));
+        m_second->show();
+    } else if (m_second != nullptr) {
+        m_second->withdraw();
+        m_second->hide();
+    }
+    updateButton();
     if (!std::exchange(m_isAsking, true)) {
         Q_EMIT askingChanged(true);
         show();
@@ -139,11 +80,12 @@ void PreviewPane::ask(WriteQuestion question) {
 
 void PreviewPane::withdraw() {
     if (std::exchange(m_isAsking, false)) {
-        m_delay.stop();
-        m_review.cancel();
         const bool hadFocus = isAncestorOf(window()->focusWidget());
         hide();
-        m_banner->clear();
+        m_first->withdraw();
+        if (m_hasSecond) {
+            m_second->withdraw();
+        }
         Q_EMIT askingChanged(false);
         if (hadFocus) {
             Q_EMIT focusReleased();
@@ -151,93 +93,39 @@ void PreviewPane::withdraw() {
     }
 }
 
-void PreviewPane::review() {
-    m_review.start(
-        this,
-        [source = m_question.source, requests = std::move(m_question.requests)](const CancelToken& cancel) {
-            return reviewWrites(source, requests, ReviewDepth::Effects, cancel);
-        },
-        [this](const Result<std::vector<WritePreview>>& previews) {
-            if (!previews) {
-                m_send->setEnabled(false);
-                m_waiver->hide();
-                m_banner->showMessage(StatusKind::Error, tr("Nothing can be sent."),
-                                      effectText(errorLine(previews.error())));
-                return;
-            }
-            const bool wasWaiting = !m_send->isEnabled();
-            m_previews = *previews;
-            showPreviews(true);
-            // A key that is pressed too early must not write to another cluster.
-            if (wasWaiting && window()->focusWidget() == m_cancel && destinationWarnings(m_previews).empty()) {
-                m_send->setFocus(Qt::OtherFocusReason);
-            }
-        });
+std::vector<const ClusterPreview*> PreviewPane::writtenParts() const {
+    std::vector<const ClusterPreview*> parts{m_first, second()};
+    std::erase_if(parts, [](const ClusterPreview* part) { return part == nullptr || !part->refusal().isEmpty(); });
+    return parts;
 }
 
-void PreviewPane::showBanner(bool areRead) {
-    constexpr qsizetype kMaxBannerSentences = 4;
-    QString headline = tr("Send these writes?");
-    if (m_question.headline) {
-        headline = m_question.headline(m_previews);
-    } else if (areRead) {
-        headline = tr("Send %1?").arg(effectText(writeCountsText(m_previews)));
+void PreviewPane::followReview() {
+    const bool wasWaiting = !m_send->isEnabled();
+    updateButton();
+    const std::vector<const ClusterPreview*> parts = writtenParts();
+    if (parts.empty()) {
+        m_waiver->hide();
     }
-    m_send->setText(m_question.button);
-    m_table->setColumnHidden(EffectResource, false);
-    if (m_question.countsEffects && m_previews.size() == 1 && !m_previews[0].action.empty()) {
-        const QString resource = effectText(m_previews[0].onlyResource());
-        m_send->setText(QString::fromStdString(m_previews[0].action));
-        headline = resource.isEmpty() ? tr("%1?").arg(m_send->text()) : tr("%1 of %2?").arg(m_send->text(), resource);
-        m_table->setColumnHidden(EffectResource, !resource.isEmpty());
+    // A key that is pressed too early must not write to another cluster.
+    const bool staysInCluster = !m_hasSecond && destinationWarnings(previews()).empty();
+    if (wasWaiting && m_send->isEnabled() && window()->focusWidget() == m_cancel && staysInCluster) {
+        m_send->setFocus(Qt::OtherFocusReason);
     }
-    QStringList lines;
-    std::ranges::transform(destinationWarnings(m_previews), std::back_inserter(lines), effectText);
-    const StatusKind kind = lines.isEmpty() ? StatusKind::Warning : StatusKind::Error;
-    lines << headline << producedRecordLines(m_previews)
-          << (areRead ? distinctSentences(m_previews, bannerSentences, kMaxBannerSentences).join(u' ')
-                      : tr("Reading the current values…"));
-    m_banner->showMessage(kind, lines.first(), lines.mid(1).join(u'\n').trimmed());
 }
 
-void PreviewPane::showPreviews(bool areRead) {
-    constexpr qsizetype kMaxFooterSentences = 4;
-    showBanner(areRead);
-    const std::size_t omitted = fillEffectRows(*m_effects, m_previews, palette());
-    bool hasValues = false;
-    bool hasImplicit = false;
-    bool isDestructive = false;
-    for (const WritePreview& preview : m_previews) {
-        hasValues =
-            hasValues || std::ranges::any_of(preview.effects, [](const WriteEffect& one) { return !one.name.empty(); });
-        hasImplicit = hasImplicit || std::ranges::any_of(preview.effects, &WriteEffect::isImplicit);
-        isDestructive = isDestructive || preview.isIrreversible || !preview.destination.warning.empty();
+void PreviewPane::updateButton() {
+    const std::vector<const ClusterPreview*> parts = writtenParts();
+    QString text = m_first->action();
+    if (parts.size() > 1) {
+        text = tr("%1 on both clusters").arg(m_first->question().button);
+    } else if (m_hasSecond && !parts.empty()) {
+        QString name = parts.front()->question().cluster.name;
+        text = tr("%1 on %2 only").arg(m_first->question().button, name.replace(u'&', QStringLiteral("&&")));
     }
-    for (const int column : {EffectName, EffectFrom, EffectTo}) {
-        m_table->setColumnHidden(column, !hasValues);
-    }
-    const bool hasNotes = m_effects->findItems({}, Qt::MatchExactly, EffectNote).size() < m_effects->rowCount();
-    m_table->setColumnHidden(EffectNote, !hasNotes || !producedRecordLines(m_previews).isEmpty());
-    m_table->setColumnHidden(EffectRequest, m_previews.empty() || m_previews[0].origin.label.empty());
-    m_table->horizontalHeader()->setVisible(m_effects->rowCount() > 0);
-    m_incremental->setVisible(hasImplicit && m_question.countsEffects && m_previews[0].api == "AlterConfigs");
-    m_send->setEnabled(areRead || m_question.mayConfirmUnread);
-    m_send->setProperty(kDestructiveProperty, isDestructive || hasImplicit);
+    m_send->setText(text);
+    m_send->setEnabled(!parts.empty() && std::ranges::none_of(parts, &ClusterPreview::isWaiting));
+    m_send->setProperty(kDestructiveProperty, std::ranges::any_of(parts, &ClusterPreview::isDestructive));
     m_send->update();
-
-    QStringList footer = distinctSentences(m_previews, std::mem_fn(&WritePreview::caveats), kMaxFooterSentences);
-    if (omitted > 0) {
-        footer.prepend(tr("%1 more changes are not listed; bscope --dry-run prints all.").arg(omitted));
-    }
-    // Of a run, the tooltips name each broker.
-    const auto isInCluster = [](const WritePreview& preview) { return preview.destination.warning.empty(); };
-    QString destination;
-    if (m_previews.size() == 1) {
-        destination = effectText(m_previews[0].destination.description);
-    } else if (areRead ? std::ranges::any_of(m_previews, isInCluster) : m_question.mayConfirmUnread) {
-        destination = tr("Cluster: %1.").arg(effectText(m_question.source.clusterName()));
-    }
-    m_destination->setText((footer << destination).join(u'\n').trimmed());
 }
 
 void PreviewPane::keyPressEvent(QKeyEvent* event) {
@@ -246,6 +134,13 @@ void PreviewPane::keyPressEvent(QKeyEvent* event) {
     } else {
         QFrame::keyPressEvent(event);
     }
+}
+
+void PreviewPane::resizeEvent(QResizeEvent* event) {
+    constexpr int kMinLettersSideBySide = 120;
+    QFrame::resizeEvent(event);
+    const bool isWide = width() >= kMinLettersSideBySide * fontMetrics().averageCharWidth();
+    m_parts->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
 }  // namespace brokerscope

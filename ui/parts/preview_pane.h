@@ -1,49 +1,36 @@
 #pragma once
 
-#include "core/workbench/preview/write_gate.h"
-#include "ui/models/base/pool_work.h"
+#include "ui/parts/cluster_preview.h"
 
 #include <QCheckBox>
 #include <QFrame>
-#include <QLabel>
 #include <QPushButton>
-#include <QTableView>
-#include <QTimer>
+
+class QBoxLayout;
 
 namespace brokerscope {
 
-class MessageBar;
-class TextTable;
-class TitleBar;
-
-struct WriteQuestion {
-    PreviewSource source;
-    PlannedRequests requests;
-    QString button;
-    // Called without previews first, and with them once they are read. Empty: the writes are counted.
-    std::function<QString(const std::vector<WritePreview>&)> headline = {};
-    bool countsEffects = false;     // "Change 3 settings" may replace the headline and the button
-    bool mayConfirmUnread = false;  // the user knows the requests, and they stay in the connected cluster
-    int delayMs = 0;                // before anything is read
-};
-
-// "Before you send": the one question before a write. It passes the requests through reviewWrites() in the pool, and
-// shows their destinations and effects. Hidden unless it asks. GUI thread.
+// "Before you send": the one question before a write, with a part for each cluster that gets it. Hidden unless it asks.
+// GUI thread.
 class PreviewPane : public QFrame {
     Q_OBJECT
 
 public:
     explicit PreviewPane(QWidget* parent);
 
-    void ask(WriteQuestion question);  // replaces an open one
+    // Replaces an open one. With two clusters, confirmed() is about those whose part has no refusal.
+    void ask(WriteQuestion question, std::optional<WriteQuestion> ofSecondCluster = {});
     void withdraw();
     bool isAsking() const { return m_isAsking; }
-    const std::vector<WritePreview>& previews() const { return m_previews; }  // of the last question; empty until read
+    // These three are of the last question.
+    const ClusterPreview& first() const { return *m_first; }
+    const ClusterPreview* second() const { return m_hasSecond ? m_second : nullptr; }
+    const std::vector<WritePreview>& previews() const { return m_first->previews(); }  // empty until read
 
     TitleBar& titleBar() const { return *m_title; }
-    MessageBar& banner() const { return *m_banner; }
-    QTableView& table() const { return *m_table; }
-    QLabel& destination() const { return *m_destination; }
+    MessageBar& banner() const { return m_first->banner(); }
+    QTableView& table() const { return m_first->table(); }
+    QLabel& destination() const { return m_first->destination(); }
     QPushButton& sendButton() const { return *m_send; }
     QCheckBox& waiver() const { return *m_waiver; }  // hidden unless its owner shows it
 
@@ -55,26 +42,22 @@ Q_SIGNALS:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void setUpLayout();
-    void review();
-    void showPreviews(bool areRead);
-    void showBanner(bool areRead);
+    ClusterPreview* addPart();
+    std::vector<const ClusterPreview*> writtenParts() const;
+    void followReview();
+    void updateButton();
 
     TitleBar* m_title;
-    MessageBar* m_banner;
-    TextTable* m_effects;
-    QTableView* m_table;
-    QLabel* m_destination;
+    QBoxLayout* m_parts;
+    ClusterPreview* m_first;
+    ClusterPreview* m_second = nullptr;  // created when first needed
     QPushButton* m_send;
     QPushButton* m_cancel;
     QCheckBox* m_waiver;
-    QLabel* m_incremental;
-    WriteQuestion m_question;
-    std::vector<WritePreview> m_previews;
-    LatestWork m_review;
-    QTimer m_delay;
+    bool m_hasSecond = false;
     bool m_isAsking = false;
 };
 

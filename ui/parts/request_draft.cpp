@@ -4,12 +4,15 @@
 #include "core/codec/encoder.h"
 #include "core/exchange/brokers/named_topic_ids.h"
 #include "core/records/writing/message_set.h"
+#include "core/schema/overlays/struct_rules.h"
+#include "core/value/draft/draft_elements.h"
 #include "core/value/json_reader.h"
 #include "core/workbench/minimal_requests.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/pool_work.h"
 
 #include <algorithm>
+#include <span>
 
 #include <QUuid>
 
@@ -81,6 +84,23 @@ RequestVariables exampleVariables(const ExampleSource& source, int version) {
     return variables;
 }
 
+// The example of a topic that the cluster lacks has the zero id. With its name alone, it is a topic that is missing.
+void dropUnresolvedTopicIds(DraftStruct& structure) {
+    for (const DraftValue& value : structure.fields) {
+        const DraftArray* array = arrayIn(value);
+        for (const DraftValue& element : array != nullptr ? std::span(array->elements) : std::span(&value, 1)) {
+            if (DraftStruct* inner = structIn(element)) {
+                dropUnresolvedTopicIds(*inner);
+            }
+        }
+    }
+    const FieldSpec* idField = fieldOfEntity(*structure.spec, "topicId");
+    const Uuid* id = idField != nullptr ? std::get_if<Uuid>(&structure.fields[idField->index]) : nullptr;
+    if (id != nullptr && id->isZero()) {
+        structure.fields[idField->index] = std::monostate();
+    }
+}
+
 }  // namespace
 
 Result<ValueDraft> startingDraft(const ExampleSource& source, const SchemaRegistry& registry, int apiKey, int version) {
@@ -100,6 +120,9 @@ Result<ValueDraft> startingDraft(const ExampleSource& source, const SchemaRegist
         return ValueDraft::fromDefaults((*layout)->spec);
     }
     dropDerivedTopicIds(read->draft.root, source.snapshot);
+    if (source.snapshot != nullptr) {
+        dropUnresolvedTopicIds(read->draft.root);
+    }
     return std::move(read->draft);
 }
 

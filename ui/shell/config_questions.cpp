@@ -5,8 +5,8 @@
 
 namespace brokerscope {
 
-void askConfigQuestion(QWidget& parent, const ConfigQuestion& question,
-                       const std::function<void(const QString&)>& take) {
+void askConfigQuestion(QWidget& parent, const ConfigQuestion& question, const std::function<void(const QString&)>& take,
+                       const std::function<void()>& cancelled) {
     const QString key = QString::fromStdString(question.key);
     const QString prompt = question.key == kConfigProfileKey ? QInputDialog::tr("Profile") : key;
     auto* dialog = new QInputDialog(&parent);
@@ -23,6 +23,7 @@ void askConfigQuestion(QWidget& parent, const ConfigQuestion& question,
     }
     dialog->findChild<QLabel*>()->setWordWrap(true);
     QObject::connect(dialog, &QInputDialog::textValueSelected, &parent, take, Qt::QueuedConnection);
+    QObject::connect(dialog, &QDialog::rejected, &parent, cancelled);
     dialog->open();
 }
 

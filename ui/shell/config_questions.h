@@ -9,9 +9,10 @@ class QWidget;
 
 namespace brokerscope {
 
-// Calls `take` with the answer, unless the user cancels. GUI thread.
-void askConfigQuestion(QWidget& parent, const ConfigQuestion& question,
-                       const std::function<void(const QString&)>& take);
+// Calls `take` with the answer, or else `cancelled`. GUI thread.
+void askConfigQuestion(
+    QWidget& parent, const ConfigQuestion& question, const std::function<void(const QString&)>& take,
+    const std::function<void()>& cancelled = [] {});
 
 // Asks over `parent` what the configuration leaves open, one question at a time, and then calls `done`: at once if
 // there is no question or the configuration is invalid, and never if the user cancels. GUI thread.

@@ -92,10 +92,12 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
         m_open.push_back(window);
         m_told[window] = window->settings();
         window->setReadOnly(profile.readOnly);
-        connect(window, &MainWindow::locked, this,
-                [this, window] { saveValue(*window, QStringLiteral("readOnly"), true); });
-        connect(&window->session(), &ClusterSession::meteredChosen, this,
-                [this, window](bool isMetered) { saveValue(*window, QStringLiteral("metered"), isMetered); });
+        connect(window, &MainWindow::locked, this, [this, window] {
+            saveValue(*window, window->session().profile().id, QStringLiteral("readOnly"), true);
+        });
+        connect(&window->session(), &ClusterSession::meteredChosen, this, [this, window](bool isMetered) {
+            saveValue(*window, window->session().profile().id, QStringLiteral("metered"), isMetered);
+        });
         window->installEventFilter(this);
         offerProfiles(*window);
         connect(window, &MainWindow::profilesWanted, this, [this, window] { askForProfile(*window); });
@@ -117,30 +119,54 @@ Result<MainWindow*> WindowSet::open(const Profile& profile) {
 }
 
 void WindowSet::connectProfile(MainWindow& window, const Profile& profile) {
+    completeProfile(window, profile, [&window](const std::optional<Profile>& complete) {
+        if (!complete) {
+            Q_EMIT window.session().loginCancelled();
+            return;
+        }
+        window.connectAs(*complete);
+        window.statusLine().setProblem(profileWarnings({*complete}));
+    });
+}
+
+void WindowSet::completeProfile(MainWindow& window, const Profile& profile,
+                                const std::function<void(const std::optional<Profile>&)>& done) {
+    const auto cancelled = [this, &window, done] {
+        if (std::ranges::count(m_open, &window) > 0) {
+            done(std::nullopt);
+        }
+    };
     const auto question =
         readConfigFile(profile.config.toStdString(), answersOf(profile)).value_or(ConfigReading()).question;
     // A placeholder is not asked for: a saved answer would override its variable from then on.
     if (!question || question->choices.empty()) {
-        withSecrets(window, profile, [&window](const Profile& complete) {
-            window.connectAs(complete);
-            window.statusLine().setProblem(profileWarnings({complete}));
-        });
+        withSecrets(window, profile, done, cancelled);
         return;
     }
-    askConfigQuestion(window, *question, [this, &window, profile, key = question->key](const QString& value) {
+    const auto take = [this, &window, profile, done, key = question->key](const QString& value) {
         Profile answered = profile;
         answered.properties.insert(QString::fromStdString(key), value);
         QJsonObject properties;
         for (const auto& [name, text] : answered.properties.asKeyValueRange()) {
             properties.insert(name, text);
         }
-        saveValue(window, QStringLiteral("properties"), properties);
-        connectProfile(window, answered);
+        saveValue(window, profile.id, QStringLiteral("properties"), properties);
+        completeProfile(window, answered, done);
+    };
+    askConfigQuestion(window, *question, take, cancelled);
+}
+
+Result<QList<Profile>> WindowSet::profilesWithLocks() const {
+    return loadProfiles(m_profilesFile).map([this](QList<Profile> profiles) {
+        for (Profile& profile : profiles) {
+            const MainWindow* own = windowOf(profile);
+            profile.readOnly = profile.readOnly || (own != nullptr && own->session().isReadOnly());
+        }
+        return profiles;
     });
 }
 
-void WindowSet::saveValue(MainWindow& window, const QString& key, const QJsonValue& value) {
-    const QString id = window.settings().profile.id;
+void WindowSet::saveValue(MainWindow& window, const QString& id, const QString& key, const QJsonValue& value) {
     if (id.isEmpty()) {
         return;
     }
@@ -206,6 +232,10 @@ void WindowSet::offerProfiles(MainWindow& window) {
                            [this, &window, profile] { showOrReport(profile, window); }});
     }
     window.cluster().start().setEntries(StartPage::Section::Profiles, entries);
+    window.session().setProfiles(
+        {.load = [this] { return profilesWithLocks(); },
+         .complete = [this, &window](const Profile& profile,
+                                     const auto& done) { completeProfile(window, profile, done); }});
 }
 
 Result<MainWindow*> WindowSet::show(const Profile& profile, MainWindow& from) {

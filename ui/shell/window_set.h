@@ -5,6 +5,7 @@
 #include <QObject>
 #include <QTimer>
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <vector>
@@ -47,11 +48,14 @@ private:
     void removeStarsOfDeleted(const QList<Profile>& before, const QList<Profile>& now) const;
     Result<MainWindow*> openUnconnected(const Profile& profile);
     Result<std::shared_ptr<const SchemaRegistry>> registryOf(const Profile& profile) const;
-    // Asks first what the profile's file leaves open, and for its secrets.
-    void connectProfile(MainWindow& window, const Profile& profile);
+    void connectProfile(MainWindow& window, const Profile& profile);  // after completeProfile()
+    // Asks over the window what the profile's file leaves open, and for its secrets. Nothing: the user has cancelled.
+    void completeProfile(MainWindow& window, const Profile& profile,
+                         const std::function<void(const std::optional<Profile>&)>& done);
+    Result<QList<Profile>> profilesWithLocks() const;
     // Nothing for a profile that is not saved. A failure is reported over the window.
-    void saveValue(MainWindow& window, const QString& key, const QJsonValue& value);
-    void offerProfiles(MainWindow& window);  // on its start page
+    void saveValue(MainWindow& window, const QString& id, const QString& key, const QJsonValue& value);
+    void offerProfiles(MainWindow& window);  // on its start page, and as second clusters
     // Brings the profile's window to the front, in place of `from` if that is unused.
     Result<MainWindow*> show(const Profile& profile, MainWindow& from);
     void showOrReport(const Profile& profile, MainWindow& from);

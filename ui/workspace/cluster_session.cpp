@@ -168,6 +168,11 @@ void ClusterSession::setReadOnly(bool readOnly) {
     Q_EMIT readOnlyChanged(readOnly);
 }
 
+void ClusterSession::setProfiles(ProfileDirectory profiles) {
+    m_profiles = std::move(profiles);
+    Q_EMIT profilesChanged();
+}
+
 void ClusterSession::setMetered(bool isMetered) {
     m_settings.profile.isMetered = isMetered;
     Q_EMIT meteredChosen(isMetered);

@@ -8,6 +8,15 @@ namespace brokerscope {
 
 class ConnectionBar;
 
+// The saved profiles, as the owner of the windows offers them.
+struct ProfileDirectory {
+    // As they are now. One whose window is locked is read-only. Errors: as loadProfiles().
+    std::function<Result<QList<Profile>>()> load = [] { return QList<Profile>(); };
+    // Adds its secrets, and what its file leaves open, by asking if need be. Nothing: the user has cancelled.
+    using Completed = std::function<void(const std::optional<Profile>&)>;
+    std::function<void(const Profile&, const Completed&)> complete = {};
+};
+
 // A window's connection to its cluster, which the bar shows and the pages follow. Borrows its arguments. GUI thread.
 class ClusterSession : public QObject {
     Q_OBJECT
@@ -27,8 +36,12 @@ public:
     void setDiscardGuard(DiscardGuard guard) { m_guard = std::move(guard); }
     void disconnectFromCluster();
     void setReadOnly(bool readOnly);
-    void setMetered(bool isMetered);  // as the user has chosen it, for the window's profile
+    void setMetered(bool isMetered);              // as the user has chosen it, for the window's profile
+    void setProfiles(ProfileDirectory profiles);  // again whenever they have changed
 
+    const ProfileDirectory& profiles() const { return m_profiles; }
+    const Profile& profile() const { return m_settings.profile; }
+    const QString& bootstrap() const { return m_settings.bootstrap; }
     bool isMetered() const { return m_settings.profile.isMetered; }
     bool isReadOnly() const { return m_readOnly; }
     bool isUnused() const { return m_attempt == 0; }
@@ -53,6 +66,8 @@ Q_SIGNALS:
     void connected(const brokerscope::ClusterView& view);  // after every page knows the cluster
     void connectFailed(const QString& message);  // also where only Metadata failed, and the state is Connected
     void loginSkipped();
+    void loginCancelled();  // the user has declined to enter what the profile lacks
+    void profilesChanged();
     void watchRequested();  // by the Cluster page, which needs the groups' findings
     void readOnlyChanged(bool readOnly);
     void meteredChosen(bool isMetered);
@@ -71,6 +86,7 @@ private:
     WindowSettings& m_settings;
     ConnectionBar& m_bar;
     ConnectionMonitor m_monitor;
+    ProfileDirectory m_profiles;
     DiscardGuard m_guard = [](bool, const auto&) { return false; };
     std::string m_clusterId;  // of the last cluster that the pages were given
     bool m_readOnly = false;

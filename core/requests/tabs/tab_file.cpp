@@ -86,6 +86,12 @@ std::string lineOfTab(const StoredTab& tab) {
         optional += fmt::format(R"("lastResponse":{{"sentMs":{},"exchange":{},"broker":{}}},)", last->sentMs, last->id,
                                 quoted(last->broker));
     }
+    if (!tab.alsoSendTo.empty()) {
+        optional += fmt::format(R"("alsoSendTo":{},)", quoted(tab.alsoSendTo));
+    }
+    if (tab.isVersionChosen) {
+        optional += fmt::format(R"("versionChosen":{},)", *tab.isVersionChosen);
+    }
     const ComposedRequest& request = *tab.request;
     return fmt::format(
         R"({{"subject":{},"target":{},"pieces":{},"skipApiVersions":{},"timeoutMs":{},"example":{},"preview":{},{})",
@@ -120,6 +126,11 @@ Result<StoredTab> tabOfLine(const CommentedJson& line, const SchemaRegistry& reg
             tab.original = {
                 std::make_shared<const ByteBuffer>(fromBase64(text("original.base64")).value_or(ByteBuffer())),
                 static_cast<int>(tabNumber(line, "original.version"))};
+        }
+        tab.alsoSendTo = text("alsoSendTo");
+        if (const std::string_view chosen = line.textOf(line.nearestPart("versionChosen"));
+            chosen == "true" || chosen == "false") {
+            tab.isVersionChosen = chosen == "true";
         }
         if (const std::string path = text("file.path"); !path.empty()) {
             tab.link = {path, static_cast<std::uint32_t>(tabNumber(line, "file.checksum")), flag("file.edited")};

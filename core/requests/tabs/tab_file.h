@@ -17,6 +17,8 @@ namespace brokerscope {
 // "hidden":true or false if it is one of several steps that share a tab. Those follow each other, numbered from 1.
 // The tab of a response has "original":{"version":12,"base64":"AAAA…"}.
 // "lastResponse":{"sentMs":…,"exchange":…,"broker":…} refers to an exchange of the history.
+// "alsoSendTo" is the id of the profile that gets the request too. "versionChosen" is false if its version follows the
+// two clusters, and true if the user has set it.
 
 // The reason of the input that stands for a secret. It is stored, and only entering a value removes that input.
 inline constexpr std::string_view kOmittedSecretReason = "Secrets are not stored. Enter it again.";
@@ -65,6 +67,8 @@ struct StoredTab {
     bool isHiddenStep = false;                      // its tab shows another one
     std::optional<OriginalResponse> original = {};  // set: `request` has a response
     std::optional<StoredExchange> lastResponse = {};
+    std::string alsoSendTo = {};               // the id of a profile; empty: none
+    std::optional<bool> isVersionChosen = {};  // by the user; nothing: not known
 };
 
 struct StoredTabs {

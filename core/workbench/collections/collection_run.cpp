@@ -154,6 +154,9 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
     if (!request) {
         return request;
     }
+    if (const auto adapted = m_options.adapt ? m_options.adapt(*request, path) : Result<void>(); !adapted) {
+        return tl::unexpected(adapted.error());
+    }
     const bool isListed = m_options.mayChangeBy.contains(path);
     request->mayChange = m_options.mayChange || isListed;
     request->timeout = m_options.timeout;

@@ -35,6 +35,8 @@ struct CollectionRunOptions {
     // Called before a write is sent to HOST:PORT, in the thread of the run. With an error, it is not sent. May be
     // empty.
     std::function<Result<void>(const Endpoint&)> checkAddress = {};
+    // May change each request before it is sent, in the thread of the run. With an error, it is not sent. May be empty.
+    std::function<Result<void>(SendRequest& request, std::string_view path)> adapt = {};
 };
 
 // What became of one request of a collection.

@@ -8,6 +8,7 @@
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/message_navigator.h"
 #include "ui/models/message/open_document.h"
+#include "ui/pages/compose/clusters/cluster_access.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_panes.h"
 #include "ui/pages/compose/conversation/conversation_panel.h"
@@ -39,6 +40,11 @@ namespace brokerscope {
 namespace {
 
 const QString kEnvironmentKey = QStringLiteral("compose/environment");
+
+// All windows store their layouts in one place.
+QString secondClusterKey(const WindowSettings& settings) {
+    return QStringLiteral("compose/alsoSendTo-") + QString::fromLatin1(settings.profile.id.toUtf8().toHex());
+}
 
 }  // namespace
 
@@ -93,6 +99,7 @@ void ComposeController::addResponseEditing() {
 
 void ComposeController::followSession() {
     const ClusterSession* session = &context().session;
+    m_page->clusters().setSession(context().session);
     connect(session, &ClusterSession::stateChanged, m_page, &ComposePage::setState);
     connect(session, &ClusterSession::clusterChanged, m_directory, &EntityDirectory::setCluster);
     connect(session, &ClusterSession::clusterChanged, m_page, &ComposePage::setCluster);
@@ -311,6 +318,7 @@ void ComposeController::restore(const WindowSettings& settings) {
     m_page->collection().preferEnvironment(settings.profile.name.isEmpty()
                                                ? QString::fromUtf8(settings.layouts.value(kEnvironmentKey))
                                                : settings.profile.environment);
+    m_page->collection().secondCluster().select(QString::fromUtf8(settings.layouts.value(secondClusterKey(settings))));
     if (!settings.collection.isEmpty()) {
         m_page->collection().open(settings.collection);
     }
@@ -318,6 +326,10 @@ void ComposeController::restore(const WindowSettings& settings) {
 
 void ComposeController::store(WindowSettings& settings) const {
     settings.collection = m_page->collection().path();
+    if (const QString second = m_page->collection().secondCluster().profileId();
+        !second.isEmpty() || settings.layouts.contains(secondClusterKey(settings))) {
+        settings.layouts.insert(secondClusterKey(settings), second.toUtf8());
+    }
     if (const QComboBox& box = m_page->collection().environment(); box.count() > 0 && settings.profile.name.isEmpty()) {
         settings.layouts.insert(kEnvironmentKey, box.currentData().toByteArray());
     }

@@ -3,7 +3,6 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
 #include "core/schema/definitions/api_keys.h"
-#include "core/workbench/client/write_outcome.h"
 #include "ui/forms/draft_delegate.h"
 #include "ui/forms/draft_form.h"
 #include "ui/forms/draft_tree.h"
@@ -31,7 +30,9 @@
 #include "ui/pages/compose/request_tools.h"
 #include "ui/pages/compose/response/assertion_list.h"
 #include "ui/pages/compose/response/response_panel.h"
+#include "ui/pages/compose/response/run_outcome.h"
 #include "ui/pages/compose/response_editing.h"
+#include "ui/pages/compose/send_command.h"
 #include "ui/pages/compose/served_partitions.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/version_story.h"
@@ -110,6 +111,11 @@ void ComposePage::createParts() {
     m_responseEditing =
         new ResponseEditing(m_current, {*m_tabs, *m_header, *m_panes, *m_request, *m_guard, *m_messages}, this);
     connect(m_tools, &RequestTools::originalRequested, m_responseEditing, &ResponseEditing::resetToOriginal);
+    m_access = new ClusterAccess(m_sender.workbench(), m_context.registry(), this);
+    m_collection->setAccess(*m_access);
+    m_command = new SendCommand(
+        m_current, m_sender, *m_access,
+        {*m_tabs, *m_guard, *m_confirmation, *m_notices, *m_tools, *m_header, *m_response, *m_messages}, this);
 }
 
 void ComposePage::setUpLayout() {
@@ -332,22 +338,10 @@ void ComposePage::showResponse(bool isNew) {
 }
 
 void ComposePage::showOutcome(const CollectedOutcome& outcome) {
-    if (outcome.sent) {
-        RequestVerdict verdict = outcome.verdict;
-        if (m_collection->hasUnsavedChanges()) {
-            verdict.problems.push_back(tr("The file was sent, without this tab's unsaved changes.").toStdString());
-        }
-        m_current.showResponse({.result = *outcome.sent, .verdict = std::move(verdict)});
-        m_assertions->refresh(true);
-        return;
-    }
-    QStringList lines{tr("Run: %1").arg(outcomeName(outcome.verdict.outcome))};
-    std::ranges::transform(outcome.verdict.problems, std::back_inserter(lines), &QString::fromStdString);
-    for (const FileRemark& remark : outcome.verdict.remarks) {
-        lines.append(QString::fromStdString(remark.line()));
-    }
-    lines.append(QString::fromUtf8(writeOutcomeText(outcome.writeOutcome)));
-    m_current.showPlaceholder(visibleText(lines.join(u'\n').trimmed(), true));
+    addRunOutcome(tab(), outcome, m_collection->model().secondOutcome(tab().link->path()),
+                  m_collection->hasUnsavedChanges());
+    showResponse();
+    m_assertions->refresh(true);
 }
 
 void ComposePage::stepResponse(int by) {
@@ -379,6 +373,7 @@ void ComposePage::renewExample() {
 
 void ComposePage::setVersion(int version) {
     if (version != m_draft.version()) {
+        tab().stored.isVersionChosen = true;
         applyVersion(version, tab().followsCluster ? ExampleNames::Recent : ExampleNames::Present);
         m_tabs->keepCurrent();
     }
@@ -408,6 +403,7 @@ void ComposePage::stepVersion(int by) {
 
 void ComposePage::chooseNewestVersion() {
     setVersion(m_current.newestVersion(apiKey()));
+    tab().stored.isVersionChosen = false;
 }
 
 void ComposePage::showVersion() {
@@ -481,7 +477,17 @@ void ComposePage::showCollection() {
 
 void ComposePage::setUpSending() {
     connect(m_header, &ComposeHeader::sendRequested, this, &ComposePage::send);
-    connect(m_header, &ComposeHeader::cancelRequested, this, [this] { tab().sending.cancel(); });
+    connect(m_header, &ComposeHeader::cancelRequested, m_command, &SendCommand::cancel);
+    connect(m_command, &SendCommand::busyChanged, this, &ComposePage::updateSendState);
+    connect(m_command, &SendCommand::pairArrived, this, [this] { showResponse(true); });
+    connect(m_command, &SendCommand::versionWanted, this,
+            [this](int version) { applyVersion(version, ExampleNames::Present); });
+    connect(m_command, &SendCommand::secondClusterSelected, m_collection, &CollectionPanel::followSecondCluster);
+    connect(m_notices, &RequestNotices::fieldWanted, this, [this](const QString& path) {
+        MaximizeButton::restoreAll(*this);
+        m_request->form().goTo(path);
+        m_request->focusEditor();
+    });
     connect(m_header, &ComposeHeader::overridesClicked, m_request, &RequestPane::showNextOverride);
     connect(m_tools, &RequestTools::sendRequested, this, &ComposePage::send);
     connect(m_opener, &ExchangeOpener::sendRequested, this, &ComposePage::sendForOtherPage);
@@ -511,14 +517,16 @@ void ComposePage::setUpSending() {
 
 void ComposePage::updateSendState() {
     m_header->setOverrideCount(isEditingBytes() ? 0 : m_draft.overrides().size());
-    if (tab().sending.isRunning()) {
+    if (m_command->isBusy()) {
         m_header->setSendState(ComposeHeader::SendState::InFlight);
         return;
     }
-    const bool problems = isEditingBytes() ? m_request->areBytesMalformed()
-                                           : std::ranges::any_of(m_draft.problems(), [](const Diagnostic& one) {
-                                                 return one.severity != Severity::Note;
-                                             });
+    const bool problems = isEditingBytes()
+                              ? m_request->areBytesMalformed()
+                              : std::ranges::any_of(m_draft.problems(), [](const Diagnostic& one) {
+                                    // Send resolves such a topic, or asks for another.
+                                    return one.severity != Severity::Note && one.id != MessageId::TopicIdUnknown;
+                                });
     m_header->setSendState(problems ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
 }
 
@@ -540,20 +548,7 @@ void ComposePage::send() {
     if (QWidget* completions = QApplication::activePopupWidget()) {
         completions->close();  // it would cover the confirmation
     }
-    if (tab().sending.isRunning()) {
-        tab().sending.cancel();
-        return;
-    }
-    m_draft.holdTopicIds(false);
-    if (m_notices->reportInvalidInput() || m_tools->askAboutVariables()) {
-        return;
-    }
-    // Read-only mode refuses by itself.
-    if (m_sender.state() != ClusterState::Disconnected && !m_sender.workbench().settings().readOnly) {
-        m_confirmation->sendOrAsk();
-    } else {
-        sendNow(false);
-    }
+    m_command->sendOrCancel();
 }
 
 void ComposePage::sendForOtherPage() {

@@ -8,6 +8,7 @@ namespace brokerscope {
 
 class ApiPanel;
 class AssertionList;
+class ClusterAccess;
 class CollectionPanel;
 class ComposeHeader;
 class ComposePanes;
@@ -19,6 +20,7 @@ class RequestHistory;
 class RequestPane;
 class RequestTools;
 class ResponseEditing;
+class SendCommand;
 struct CollectedOutcome;
 struct ServedPartitions;
 
@@ -66,6 +68,8 @@ public:
     ConversationPanel& conversation() const { return *m_conversation; }
     InputGuard& inputGuard() const { return *m_guard; }
     RequestNotices& notices() const { return *m_notices; }
+    ClusterAccess& clusters() const { return *m_access; }
+    SendCommand& sendCommand() const { return *m_command; }
     RequestTools& tools() const { return *m_tools; }
     RequestPane& request() const { return *m_request; }
     ResponsePanel& response() const { return *m_response; }
@@ -125,6 +129,8 @@ private:
     ConversationPanel* m_conversation = nullptr;
     RequestNotices* m_notices = nullptr;
     RequestTools* m_tools = nullptr;
+    ClusterAccess* m_access = nullptr;
+    SendCommand* m_command = nullptr;
     AssertionList* m_assertions = nullptr;
     ResponseEditing* m_responseEditing = nullptr;
 };

@@ -234,7 +234,8 @@ void ComposePanes::updateDetails() {
 
 NodeRef ComposePanes::selectedOffset() const {
     const Inspector& inspector = m_response.inspector();
-    const NodeRef node = side() == Response ? inspector.document()->nodeOf(inspector.link()->selection()) : NodeRef();
+    const bool isOfOwnCluster = side() == Response && !m_response.isOfSecondCluster();
+    const NodeRef node = isOfOwnCluster ? inspector.document()->nodeOf(inspector.link()->selection()) : NodeRef();
     if (!node.isValid() || node.kind() != NodeKind::Scalar || node.field() == nullptr) {
         return {};
     }

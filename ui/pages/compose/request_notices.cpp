@@ -1,8 +1,12 @@
 #include "ui/pages/compose/request_notices.h"
 
 #include "core/exchange/brokers/named_topic_ids.h"
+#include "core/exchange/brokers/node_values.h"
+#include "core/schema/definitions/api_keys.h"
+#include "core/schema/overlays/struct_rules.h"
 #include "core/value/draft/draft_nulls.h"
 #include "core/workbench/preview/preview_rules.h"
+#include "ui/models/base/value_format.h"
 #include "ui/pages/compose/request/input_guard.h"
 #include "ui/pages/compose/request/send_confirmation.h"
 #include "ui/pages/compose/request/tab_controller.h"
@@ -12,6 +16,33 @@
 #include "ui/widgets/message_bar.h"
 
 namespace brokerscope {
+namespace {
+
+// The first topic id that is zero and has no name beside it. Invalid: there is none.
+NodeRef zeroTopicIdIn(const NodeRef& node) {
+    if (!node.isValid() || node.isNull()) {
+        return {};
+    }
+    if (node.kind() == NodeKind::Uuid) {
+        const FieldSpec& field = *node.field()->spec;
+        const NodeRef owner = node.parent();
+        bool isNamed = false;
+        for (std::size_t i = 0; owner.kind() == NodeKind::Struct && i < owner.childCount(); ++i) {
+            const FieldLayout* sibling = owner.child(i).field();
+            isNamed = isNamed || (sibling != nullptr && fieldEntity(*sibling->spec) == "topicName");
+        }
+        return fieldEntity(field) == "topicId" && Uuid::fromBytes(node.content()).isZero() && !isNamed ? node
+                                                                                                       : NodeRef();
+    }
+    for (std::size_t i = 0; i < node.childCount(); ++i) {
+        if (NodeRef found = zeroTopicIdIn(node.child(i)); found.isValid()) {
+            return found;
+        }
+    }
+    return {};
+}
+
+}  // namespace
 
 // Once for each tab and cluster: the address may have been typed while another one was connected.
 void RequestNotices::warnOfTypedAddress() {
@@ -60,8 +91,43 @@ bool RequestNotices::reportResponseTab() {
     return m_current->isResponse();
 }
 
+// A zero id that the user has entered has no name, and is sent.
+bool RequestNotices::askForTopic() {
+    const DraftModel& draft = m_current.draft();
+    if (m_current.cluster().snapshot == nullptr || m_current.isEditingBytes() || draft.isEmpty() ||
+        !m_parts.guard.problem().isEmpty()) {
+        return false;
+    }
+    const bool isExample = m_current.isUntouched();
+    std::vector<std::string> names = namesSentAsIds(draft.body().root, draft.version());
+    const auto tree = m_current.tree();
+    NodeRef field = tree != nullptr && (isExample || !names.empty()) ? zeroTopicIdIn(bodyOf(tree)) : NodeRef();
+    // Older versions of Produce send the name, and fail just the same.
+    if (isExample && tree != nullptr && m_current->apiKey == api_key::kProduce) {
+        const auto name = bodyOf(tree).find("topicData[0].name");
+        if (name && m_current.cluster().snapshot->topic(std::string(asText(name->content()))) == nullptr) {
+            field = *name;
+            names = {std::string(asText(name->content()))};
+        }
+    }
+    if (!field.isValid()) {
+        return false;
+    }
+    Q_EMIT fieldWanted(QString::fromStdString(field.path()));
+    if (!isExample && !m_parts.guard.sendProblem().isEmpty()) {
+        return false;  // the guard names the topic that was entered
+    }
+    const bool isMissing = !names.empty() && m_current.cluster().snapshot->topic(names.front()) == nullptr;
+    m_parts.messages.showMessage(
+        StatusKind::Info, tr("Enter a topic. The request was not sent."),
+        isMissing ? tr("The cluster has no topic %1.").arg(visibleText(QString::fromStdString(names.front())))
+                  : tr("Its %1 is not set.").arg(QString::fromStdString(field.field()->spec->name)));
+    Q_EMIT notSent(m_parts.messages.cause());
+    return true;
+}
+
 bool RequestNotices::reportInvalidInput() {
-    if (reportResponseTab()) {
+    if (reportResponseTab() || askForTopic()) {
         return true;
     }
     if (const std::string_view hazard = exampleHazard(m_current.sentApiName().toStdString());

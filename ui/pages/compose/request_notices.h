@@ -43,8 +43,11 @@ public:
 Q_SIGNALS:
     void notSent(const QString& reason);
     void connectWanted();
+    void fieldWanted(const QString& path);  // the user has to fill it in
 
 private:
+    bool askForTopic();  // false: the request does not lack one
+
     CurrentTab& m_current;
     Parts m_parts;
     QPointer<QPushButton> m_connectButton;

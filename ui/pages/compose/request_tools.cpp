@@ -433,6 +433,9 @@ std::optional<SeriesRequest> RequestTools::seriesRequest() {
 }
 
 void RequestTools::sendAtAllVersions() {
+    if (m_holdsSeriesBack(tr("Send at all versions"), [this] { sendAtAllVersions(); })) {
+        return;
+    }
     auto series = seriesRequest();
     if (!series) {
         return;
@@ -452,6 +455,9 @@ void RequestTools::sendAtAllVersions() {
 }
 
 void RequestTools::askToRepeat() {
+    if (m_holdsSeriesBack(tr("Repeat"), [this] { askToRepeat(); })) {
+        return;
+    }
     if (auto series = seriesRequest()) {
         series->reload = [this] { askToRepeat(); };
         repeat().open(std::move(*series));

@@ -48,6 +48,9 @@ public:
     void malform(FrameFault fault);
     const QMenu& faults() const { return *m_faults; }  // an action for each
     void showFaults();
+    // Is asked before a series of requests opens. True holds it back until `retry`.
+    using SeriesGuard = std::function<bool(const QString& name, const std::function<void()>& retry)>;
+    void setSeriesGuard(SeriesGuard guard) { m_holdsSeriesBack = std::move(guard); }
     void sendAtAllVersions();
     void askToRepeat();
     void askForDelivery();
@@ -80,6 +83,7 @@ private:
     std::string m_asTyped;  // the body as JSON whose variables are to be none
     Workbench& m_workbench;
     ReadingContext m_context;
+    SeriesGuard m_holdsSeriesBack = [](const QString&, const auto&) { return false; };
     LatestWork m_pasting;
     Copying m_copying{this};
     QMenu* m_faults = nullptr;

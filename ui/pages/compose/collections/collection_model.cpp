@@ -89,6 +89,7 @@ void CollectionModel::setCollection(std::shared_ptr<const ReadCollection> read) 
     m_read = std::move(read);
     if (!m_read) {
         m_outcomes.clear();
+        m_secondOutcomes.clear();
         return;
     }
     const auto root = std::filesystem::path(m_read->collection->root());
@@ -104,6 +105,7 @@ void CollectionModel::setCollection(std::shared_ptr<const ReadCollection> read) 
     }
     addUnreadable();
     std::erase_if(m_outcomes, [this](const auto& each) { return !m_items.contains(each.first); });
+    std::erase_if(m_secondOutcomes, [this](const auto& each) { return !m_items.contains(each.first); });
 }
 
 void CollectionModel::addRequest(QStandardItem& folder, const std::string& file, const QString& name) {
@@ -156,7 +158,16 @@ void CollectionModel::showOutcome(QStandardItem& item) {
     const std::string file = item.data(FileRole).toString().toStdString();
     if (const CollectedOutcome* known = outcome(file)) {
         const auto& row = kOutcomeRows[static_cast<std::size_t>(known->verdict.outcome)];
-        show(item, tr(row.name), static_cast<int>(row.kind));
+        const SecondOutcome* second = secondOutcome(file);
+        if (second != nullptr && second->outcome.verdict.outcome != known->verdict.outcome) {
+            show(item, tr("%1 / %2").arg(tr(row.name), outcomeName(second->outcome.verdict.outcome)),
+                 static_cast<int>(StatusKind::Error));
+        } else if (second != nullptr && second->differenceCount.value_or(0) > 0) {
+            show(item, tr("%1, differs").arg(tr(row.name)),
+                 static_cast<int>(row.kind == StatusKind::Ok ? StatusKind::Warning : row.kind));
+        } else {
+            show(item, tr(row.name), static_cast<int>(row.kind));
+        }
         return;
     }
     const std::size_t problems = m_read->problemsOf(file).size();
@@ -166,6 +177,7 @@ void CollectionModel::showOutcome(QStandardItem& item) {
 
 void CollectionModel::clearOutcomes() {
     m_outcomes.clear();
+    m_secondOutcomes.clear();
     for (const auto& [file, item] : m_items) {
         showOutcome(*item);
     }
@@ -186,6 +198,7 @@ void CollectionModel::endRunning(const std::string& file) {
 void CollectionModel::setOutcome(const CollectedOutcome& outcome) {
     const std::string& file = outcome.file().file;
     m_outcomes.insert_or_assign(file, outcome);
+    m_secondOutcomes.erase(file);
     if (QStandardItem* item = itemOf(file)) {
         showOutcome(*item);
     }
@@ -194,6 +207,18 @@ void CollectionModel::setOutcome(const CollectedOutcome& outcome) {
 const CollectedOutcome* CollectionModel::outcome(const std::string& file) const {
     const auto found = m_outcomes.find(file);
     return found != m_outcomes.end() ? &found->second : nullptr;
+}
+
+void CollectionModel::setSecondOutcome(const std::string& file, SecondOutcome second) {
+    m_secondOutcomes.insert_or_assign(file, std::move(second));
+    if (QStandardItem* item = itemOf(file)) {
+        showOutcome(*item);
+    }
+}
+
+const SecondOutcome* CollectionModel::secondOutcome(const std::string& file) const {
+    const auto found = m_secondOutcomes.find(file);
+    return found != m_secondOutcomes.end() ? &found->second : nullptr;
 }
 
 bool CollectionModel::setData(const QModelIndex& index, const QVariant& value, int role) {

@@ -2,6 +2,7 @@
 
 #include "core/workbench/collections/collection_preparation.h"
 #include "core/workbench/collections/collection_run.h"
+#include "ui/style/cluster_label.h"
 
 #include <QStandardItemModel>
 
@@ -20,6 +21,14 @@ struct ReadCollection {
     // A request by CollectedRequest::file; null: it is not there.
     const CollectedChain* chainOf(const std::string& file, std::size_t& index) const;
     std::vector<FileRemark> problemsOf(const std::string& file) const;
+};
+
+// What became of a request on the second cluster of a run.
+struct SecondOutcome {
+    CollectedOutcome outcome;
+    ClusterLabel cluster;
+    ClusterLabel ownCluster;
+    std::optional<std::size_t> differenceCount = {};  // real ones; nothing: the responses were not compared
 };
 
 // A request file as it is called: its name without the folder and the ending.
@@ -50,6 +59,9 @@ public:
     void endRunning(const std::string& file);  // whatever came of it is shown
     void setOutcome(const CollectedOutcome& outcome);
     const CollectedOutcome* outcome(const std::string& file) const;  // null: it was not run
+    // After setOutcome(), which forgets it.
+    void setSecondOutcome(const std::string& file, SecondOutcome second);
+    const SecondOutcome* secondOutcome(const std::string& file) const;  // null: it was not run there
     QModelIndex indexOf(const std::string& file) const;
 
     bool setData(const QModelIndex& index, const QVariant& value, int role = Qt::EditRole) override;
@@ -66,6 +78,7 @@ private:
 
     std::shared_ptr<const ReadCollection> m_read;
     std::map<std::string, CollectedOutcome> m_outcomes;
+    std::map<std::string, SecondOutcome> m_secondOutcomes;
     std::map<std::string, QStandardItem*> m_items;
 };
 

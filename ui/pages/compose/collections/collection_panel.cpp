@@ -87,6 +87,9 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     margins->setContentsMargins(Metrics::Spacing, 0, Metrics::Spacing, 0);
     margins->setSpacing(Metrics::Spacing);
     margins->addWidget(makeBar());
+    m_second = new SecondClusterBox(this);
+    margins->addWidget(m_second);
+    connect(m_second, &SecondClusterBox::selectionChanged, m_runner, &CollectionRunner::withdraw);
     margins->addWidget(m_messages);
     layout->addLayout(margins);
     layout->addWidget(m_pages, 1);
@@ -96,6 +99,17 @@ CollectionPanel::CollectionPanel(Workbench& workbench, const ReadingContext& con
     connect(m_model, &CollectionModel::renameWanted, this,
             [this](const QString& file, const QString& name) { m_files->rename(file.toStdString(), name); });
     updateRunState();
+}
+
+void CollectionPanel::setAccess(ClusterAccess& access) {
+    m_second->setAccess(access);
+    m_runner->setAccess(access);
+}
+
+void CollectionPanel::followSecondCluster(const QString& profileId) {
+    if (m_link->file) {
+        m_second->select(profileId);
+    }
 }
 
 QWidget* CollectionPanel::makeEmpty(bool isOpen) {
@@ -188,7 +202,7 @@ void CollectionPanel::showError(const Error& error) {
     m_messages->showMessage(StatusKind::Error, QString::fromStdString(error.text()));
 }
 
-CollectionTerms CollectionPanel::terms(const std::string& file) const {
+CollectionTerms CollectionPanel::terms(const std::string& file, bool isOfSecond) const {
     CollectionTerms terms;
     terms.environment = m_environment->currentData().toString().toStdString();
     terms.context = collectionContext(m_context.registry(), m_workbench.settings());
@@ -201,7 +215,13 @@ CollectionTerms CollectionPanel::terms(const std::string& file) const {
         terms.handedOn.emplace_back("runId", *runId);
     }
     for (std::size_t before = 0; chain != nullptr && before < index; ++before) {
-        if (const CollectedOutcome* outcome = m_model->outcome(chain->requests[before].file)) {
+        const CollectedOutcome* outcome = m_model->outcome(chain->requests[before].file);
+        if (isOfSecond) {
+            const SecondOutcome* second = m_model->secondOutcome(chain->requests[before].file);
+            const bool isOfSelected = second != nullptr && second->cluster.profileId == m_second->profileId();
+            outcome = isOfSelected ? &second->outcome : nullptr;
+        }
+        if (outcome != nullptr) {
             const NamedVariables& handedOn = outcome->verdict.handedOn;
             terms.handedOn.insert(terms.handedOn.end(), handedOn.begin(), handedOn.end());
         }

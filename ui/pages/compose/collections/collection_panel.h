@@ -2,6 +2,7 @@
 
 #include "core/requests/collections/request_opening.h"
 #include "ui/models/base/reading_context.h"
+#include "ui/pages/compose/clusters/second_cluster_box.h"
 #include "ui/pages/compose/collections/collection_files.h"
 #include "ui/pages/compose/collections/collection_link.h"
 #include "ui/pages/compose/collections/collection_runner.h"
@@ -33,7 +34,9 @@ public:
     CollectionPanel(Workbench& workbench, const ReadingContext& context, Composed composed, QWidget* parent = nullptr);
 
     void setCluster(const ClusterView& view) { m_view = view; }
-    void open(const QString& path);  // a folder, or one request file
+    void setAccess(ClusterAccess& access);               // borrowed; without it, runs connect nothing
+    void followSecondCluster(const QString& profileId);  // of the tab in the form, if that is one of its files
+    void open(const QString& path);                      // a folder, or one request file
     void askForFolder();
     void addTemplate(const CollectionTemplate& chain) { m_folders->addTemplate(chain); }
     void addExchanges(const ExchangeSelection& selection) { m_folders->addExchanges(selection); }
@@ -58,9 +61,11 @@ public:
     std::string formText() const;    // as a new file would have it
     std::string chosenFile() const;  // empty: none
     bool hasRequests() const;
-    CollectionTerms terms(const std::string& file = {}) const;  // with what the requests before that file handed on
-    QString folderToSaveIn();                                   // empty: none is open, and none was chosen
-    void setPath(const QString& path) { m_path = path; }        // for the next read()
+    // With what the requests before that file handed on, on the own or on the second cluster.
+    CollectionTerms terms(const std::string& file = {}, bool isOfSecond = false) const;
+    const ReadingContext& context() const { return m_context; }
+    QString folderToSaveIn();                             // empty: none is open, and none was chosen
+    void setPath(const QString& path) { m_path = path; }  // for the next read()
     void read(const std::string& choose = {}, bool opensIt = false);
     void readSaved(const std::string& file);
     void readEdited(const std::string& file);
@@ -75,6 +80,7 @@ public:
     MessageBar& messages() const { return *m_messages; }   // the page may place it elsewhere
     PreviewPane& question() const { return *m_question; }  // before writes; the page may place it elsewhere
     QComboBox& environment() const { return *m_environment; }
+    SecondClusterBox& secondCluster() const { return *m_second; }
 
 Q_SIGNALS:
     void requestOpened(const std::shared_ptr<const brokerscope::OpenedRequestFile>& opened, const std::string& file);
@@ -110,6 +116,7 @@ private:
     CollectionModel* m_model = nullptr;
     QStackedWidget* m_pages = nullptr;
     QComboBox* m_environment = nullptr;
+    SecondClusterBox* m_second = nullptr;
     QPushButton* m_run = nullptr;
     MessageBar* m_messages = nullptr;
     PreviewPane* m_question = nullptr;

@@ -3,8 +3,10 @@
 #include "core/workbench/client/write_outcome.h"
 #include "core/workbench/collections/planned_collection.h"
 #include "ui/models/base/value_format.h"
+#include "ui/pages/compose/clusters/cluster_access.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
+#include "ui/pages/compose/collections/second_run.h"
 #include "ui/widgets/behaviour/job_board.h"
 #include "ui/widgets/message_bar.h"
 
@@ -21,6 +23,27 @@ std::size_t requestCount(const Collection& collection) {
     return count;
 }
 
+bool hasPassed(const CollectedOutcome& outcome) {
+    return outcome.verdict.outcome == RequestVerdict::Outcome::Passed || outcome.verdict.isUnneeded;
+}
+
+// Why it was not sent, or may have written. Empty: its response shows what happened.
+QString secondProblem(const SecondOutcome& second, const std::string& file) {
+    QStringList parts{QString::fromUtf8(writeOutcomeText(second.outcome.writeOutcome))};
+    if (second.outcome.error) {
+        parts.prepend(withFullStop(QString::fromStdString(second.outcome.error->text())));
+    }
+    const QString problem = parts.join(u' ').trimmed();
+    return problem.isEmpty()
+               ? QString()
+               : CollectionRunner::tr("%1 on %2: %3").arg(requestTitle(file), second.cluster.name, problem);
+}
+
+struct PreparedRun {
+    std::shared_ptr<const ReadCollection> read;
+    std::shared_ptr<const SecondRun> second;
+};
+
 }  // namespace
 
 CollectionRunner::CollectionRunner(CollectionPanel& panel, Workbench& workbench)
@@ -33,6 +56,20 @@ CollectionRunner::CollectionRunner(CollectionPanel& panel, Workbench& workbench)
     connect(&m_messages, &MessageBar::cleared, this, [this] { m_showsPlainSummary = false; });
 }
 
+CollectionRunner::~CollectionRunner() {
+    if (m_connecting) {
+        m_connecting->cancel();
+    }
+}
+
+void CollectionRunner::withdraw() {
+    if (auto connecting = std::exchange(m_connecting, std::nullopt)) {
+        connecting->cancel();
+        reportProgress();
+    }
+    withdrawQuestions();
+}
+
 void CollectionRunner::runChosen() {
     if (const std::string file = m_panel.chosenFile(); !file.empty()) {
         run(QString::fromStdString(file));
@@ -40,18 +77,25 @@ void CollectionRunner::runChosen() {
 }
 
 void CollectionRunner::runOrStop() {
-    if (m_running.isRunning()) {
+    if (m_connecting) {
+        withdraw();
+    } else if (isRunning()) {
         m_stop.cancel();
     } else {
         run();
     }
 }
 
+// A run that waits for the connection stays: connecting begins with this call.
 void CollectionRunner::leaveCluster() {
-    m_preparing.cancel();
-    m_question.withdraw();
     m_stopCleanup.cancel();
     m_stop.cancel();
+    withdrawQuestions();
+}
+
+void CollectionRunner::withdrawQuestions() {
+    m_preparing.cancel();
+    m_question.withdraw();
     if (!m_problemsQuestion.isEmpty() && m_messages.cause() == m_problemsQuestion) {
         m_messages.clear();
     }
@@ -77,32 +121,59 @@ void CollectionRunner::run(const QString& file) {
 
 // One request is a collection of its own, which begins with what those before it left when they were last run.
 void CollectionRunner::runSaved(const QString& file) {
-    if (!m_panel.hasRequests() || m_running.isRunning()) {
+    if (!m_panel.hasRequests() || isRunning()) {
         return;
     }
-    if (m_state == ClusterState::Disconnected) {
+    const bool connects = m_access != nullptr && m_access->canConnectOwn();
+    if (m_state == ClusterState::Disconnected && !connects) {
         m_messages.showMessage(StatusKind::Info, tr("Nothing was sent: not connected to a cluster."),
                                tr("Connect to a broker first."));
         connect(m_messages.addAction(tr("Connect…")), &QPushButton::clicked, this, &CollectionRunner::connectWanted);
         return;
     }
-    m_question.withdraw();
-    // Files may have changed since they were read.
+    withdrawQuestions();
+    const QString secondId = m_panel.secondCluster().profileId();
+    if (m_access == nullptr || (secondId.isEmpty() && !connects)) {
+        prepare(file, std::nullopt);
+        return;
+    }
+    m_connecting.emplace();
+    reportProgress();
+    m_access->reach(
+        secondId, *m_connecting,
+        [this, file](const std::optional<ClusterPair>& clusters) {
+            withdraw();
+            prepare(file, clusters);
+        },
+        [this](const QString& reason) {
+            withdraw();
+            m_messages.showMessage(StatusKind::Error, tr("Nothing was sent. %1").arg(reason));
+        });
+}
+
+// Files may have changed since they were read.
+void CollectionRunner::prepare(const QString& file, const std::optional<ClusterPair>& clusters) {
     m_preparing.start(
         this,
-        [path = file.isEmpty() ? m_panel.path().toStdString() : file.toStdString(),
-         terms = m_panel.terms(file.toStdString())](const CancelToken& /*cancel*/) {
-            return readCollection(path, terms);
+        [path = file.isEmpty() ? m_panel.path().toStdString() : file.toStdString(), clusters,
+         terms = m_panel.terms(file.toStdString()),
+         secondTerms = m_panel.terms(file.toStdString(), true)](const CancelToken& /*cancel*/) {
+            return readCollection(path, terms).map([&](const std::shared_ptr<const ReadCollection>& read) {
+                return PreparedRun{
+                    read, clusters ? std::make_shared<const SecondRun>(planSecondRun(*read, secondTerms, *clusters))
+                                   : nullptr};
+            });
         },
-        [this, isWhole = file.isEmpty()](const Result<std::shared_ptr<const ReadCollection>>& read) {
-            if (!read) {
-                m_panel.showError(read.error());
+        [this, isWhole = file.isEmpty()](const Result<PreparedRun>& prepared) {
+            if (!prepared) {
+                m_panel.showError(prepared.error());
                 return;
             }
             if (isWhole) {
-                m_panel.takeRead(*read, m_panel.chosenFile());
+                m_panel.takeRead(prepared->read, m_panel.chosenFile());
             }
-            begin((*read)->collection, (*read)->prepared);
+            m_second = prepared->second;
+            begin(prepared->read->collection, prepared->read->prepared);
         });
 }
 
@@ -125,7 +196,7 @@ void CollectionRunner::begin(const std::shared_ptr<const Collection>& collection
         connect(m_messages.addAction(tr("Run the rest")), &QPushButton::clicked, this, goOn);
         return;
     }
-    if (prepared.changes.empty()) {
+    if (prepared.changes.empty() && (m_second == nullptr || m_second->prepared.changes.empty())) {
         start(collection, prepared.variables, false);
     } else {
         askForChanges(collection, prepared);
@@ -134,37 +205,57 @@ void CollectionRunner::begin(const std::shared_ptr<const Collection>& collection
 
 void CollectionRunner::askForChanges(const std::shared_ptr<const Collection>& collection,
                                      const PreparedCollection& prepared) {
-    const CollectionChange& first = prepared.changes.front();
-    const QString sentence =
-        tr("%1: %2.").arg(QString::fromStdString(first.path), QString::fromStdString(first.sentence));
-    if (m_workbench.settings().readOnly) {
-        m_messages.showMessage(StatusKind::Error, sentence, tr("Not allowed in read-only mode. Nothing was sent."));
+    if (m_second == nullptr && m_workbench.settings().readOnly) {
+        const CollectionChange& first = prepared.changes.front();
+        m_messages.showMessage(
+            StatusKind::Error,
+            tr("%1: %2.").arg(QString::fromStdString(first.path), QString::fromStdString(first.sentence)),
+            tr("Not allowed in read-only mode. Nothing was sent."));
         return;
     }
     m_messages.clear();
     disconnect(&m_question, &PreviewPane::confirmed, this, nullptr);
     connect(&m_question, &PreviewPane::confirmed, this,
             [this, collection, variables = prepared.variables] { start(collection, variables, true); });
-    m_question.ask({{&m_workbench, m_workbench.settings(), m_panel.cluster()},
-                    plannedCollection(collection, prepared.variables, m_panel.terms().context),
-                    requestCount(*collection) > 1 ? tr("Run requests") : tr("Run request")});
+    const PlanContext context = m_panel.terms().context;
+    WriteQuestion own{{&m_workbench, m_workbench.settings(), m_panel.cluster()},
+                      plannedCollection(collection, prepared.variables, context),
+                      requestCount(*collection) > 1 ? tr("Run requests") : tr("Run request")};
+    if (m_second == nullptr) {
+        m_question.ask(std::move(own));
+        return;
+    }
+    own.requests = adaptedRequests(std::move(own.requests), m_second->adaptToOwn());
+    WriteQuestion second{.source = m_second->clusters.second.source,
+                         .requests =
+                             adaptedRequests(plannedCollection(collection, m_second->prepared.variables, context),
+                                             m_second->adaptToSecond(false)),
+                         .button = own.button,
+                         .refusal = m_second->refusal};
+    m_second->clusters.nameParts(own, second);
+    m_question.ask(std::move(own), std::move(second));
+}
+
+CollectionRunOptions CollectionRunner::optionsOf(const VariableScope& variables,
+                                                 const ClusterPreview* confirmed) const {
+    CollectionRunOptions options;
+    options.variables = variables;
+    if (confirmed != nullptr) {
+        for (const WritePreview& listed : confirmed->previews()) {
+            options.mayChangeBy.insert(listed.origin.label);
+        }
+        options.checkAddress = unlistedAddressCheck(confirmed->question().source, confirmed->previews());
+    }
+    options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };
+    options.mayCleanUp = [stop = m_stopCleanup] { return !stop.isCancelled(); };
+    return options;
 }
 
 void CollectionRunner::start(const std::shared_ptr<const Collection>& collection, const VariableScope& variables,
                              bool mayWrite) {
-    CollectionRunOptions options;
-    options.variables = variables;
-    if (mayWrite) {
-        for (const WritePreview& listed : m_question.previews()) {
-            options.mayChangeBy.insert(listed.origin.label);
-        }
-        options.checkAddress =
-            unlistedAddressCheck({&m_workbench, m_workbench.settings(), m_panel.cluster()}, m_question.previews());
-    }
     m_stop = CancelToken();
-    options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };
     m_stopCleanup = CancelToken();
-    options.mayCleanUp = [stop = m_stopCleanup] { return !stop.isCancelled(); };
+    CollectionRunOptions options = optionsOf(variables, mayWrite ? &m_question.first() : nullptr);
     m_messages.clear();
     m_runs = collection;
     m_outcomeCount = 0;
@@ -172,31 +263,138 @@ void CollectionRunner::start(const std::shared_ptr<const Collection>& collection
     if (requestCount(*collection) > 1) {
         m_model.clearOutcomes();
     }
+    m_refusals = {};
+    std::function<void()> afterwards = [this] { finishRun(); };
+    if (m_second != nullptr) {
+        m_refusals = mayWrite ? std::array{m_question.first().refusal(), m_question.second()->refusal()}
+                              : std::array{m_second->clusters.own.failure, m_second->refusal};
+        options.adapt = m_second->adaptToOwn();
+        CollectionRunOptions second = optionsOf(m_second->prepared.variables, mayWrite ? m_question.second() : nullptr);
+        second.adapt = m_second->adaptToSecond(mayWrite);
+        afterwards = [this, second] { runOnSecond(second); };
+    }
+    if (!m_refusals[0].isEmpty()) {
+        skipOwnCluster(m_refusals[0]);
+        afterwards();
+        return;
+    }
     if (!collection->chains().empty()) {
         m_model.setRunning(collection->chains().front().requests.front().file);
     }
+    m_running.start(this, runCollection(m_workbench, collection, m_panel.terms().context, std::move(options)),
+                    std::bind_front(&CollectionRunner::takeOutcome, this), afterwards);
+    reportProgress();
+}
+
+void CollectionRunner::takeOutcome(const CollectedOutcome& outcome) {
+    ++m_outcomeCount;
+    reportProgress();
+    m_passed += hasPassed(outcome) ? 1 : 0;
+    m_model.setOutcome(outcome);
+    if (m_panel.link().isOf(outcome.file().file)) {
+        Q_EMIT m_panel.outcomeShown(outcome);
+    }
+    if (outcome.request + 1 < outcome.chain->requests.size()) {
+        m_model.setRunning(outcome.chain->requests[outcome.request + 1].file);
+    }
+}
+
+void CollectionRunner::skipOwnCluster(const QString& refusal) {
+    for (const CollectedChain& chain : m_runs->chains()) {
+        for (std::size_t i = 0; i < chain.requests.size(); ++i) {
+            CollectedOutcome outcome;
+            outcome.chain = &chain;
+            outcome.request = i;
+            outcome.verdict.outcome = RequestVerdict::Outcome::NotSent;
+            outcome.verdict.problems = {refusal.toStdString()};
+            takeOutcome(outcome);
+        }
+    }
+}
+
+void CollectionRunner::runOnSecond(CollectionRunOptions options) {
+    if (m_stop.isCancelled() || !m_refusals[1].isEmpty()) {
+        finishRun();
+        return;
+    }
+    m_access->reload();  // it may have been locked meanwhile
+    const ClusterPair& clusters = m_second->clusters;
     m_running.start(
-        this, runCollection(m_workbench, collection, m_panel.terms().context, std::move(options)),
-        [this](const CollectedOutcome& outcome) {
+        this, runCollection(*clusters.second.source.workbench, m_runs, m_panel.terms().context, std::move(options)),
+        [this, own = clusters.own.label, second = clusters.second.label](const CollectedOutcome& outcome) {
             ++m_outcomeCount;
             reportProgress();
-            m_passed +=
-                outcome.verdict.outcome == RequestVerdict::Outcome::Passed || outcome.verdict.isUnneeded ? 1 : 0;
-            m_model.setOutcome(outcome);
-            if (m_panel.link().isOf(outcome.file().file)) {
-                Q_EMIT m_panel.outcomeShown(outcome);
-            }
-            if (outcome.request + 1 < outcome.chain->requests.size()) {
-                m_model.setRunning(outcome.chain->requests[outcome.request + 1].file);
-            }
+            m_model.setSecondOutcome(outcome.file().file, {outcome, second, own});
         },
-        [this] { finishRun(); });
+        [this] { compareResponses(); });
     reportProgress();
+}
+
+void CollectionRunner::compareResponses() {
+    m_comparing.start(this, differenceCounter(m_panel.context(), *m_runs, m_model),
+                      [this](const DifferenceCounts& counts) {
+                          for (const auto& [file, count] : counts) {
+                              if (const SecondOutcome* known = m_model.secondOutcome(file)) {
+                                  SecondOutcome compared = *known;
+                                  compared.differenceCount = count;
+                                  m_model.setSecondOutcome(file, std::move(compared));
+                              }
+                          }
+                          const std::string shown = m_panel.link().path();
+                          if (m_model.secondOutcome(shown) != nullptr && m_model.outcome(shown) != nullptr) {
+                              Q_EMIT m_panel.outcomeShown(*m_model.outcome(shown));
+                          }
+                          finishRun();
+                      });
+}
+
+// The first line is about both clusters, and the others are details.
+QStringList CollectionRunner::secondSummary(StatusKind& kind) const {
+    const ClusterPair& clusters = m_second->clusters;
+    const std::size_t all = requestCount(*m_runs);
+    std::size_t passed = 0;
+    bool differs = false;
+    QString firstProblem;
+    QString firstOpenWrite;
+    for (const CollectedChain& chain : m_runs->chains()) {
+        for (const CollectedRequest& request : chain.requests) {
+            const SecondOutcome* second = m_model.secondOutcome(request.file);
+            if (second == nullptr) {
+                continue;
+            }
+            passed += hasPassed(second->outcome) ? 1 : 0;
+            differs = differs || second->differenceCount.value_or(0) > 0;
+            const bool isOpenWrite = second->outcome.writeOutcome != WriteOutcome::None;
+            QString& first = isOpenWrite ? firstOpenWrite : firstProblem;
+            first = first.isEmpty() ? secondProblem(*second, request.file) : first;
+        }
+    }
+    const auto sentenceOf = [all](const ClusterLabel& cluster, std::size_t count, const QString& refusal) {
+        return refusal.isEmpty() ? tr("%1: %2 of %3 passed.").arg(cluster.name).arg(count).arg(all)
+                                 : tr("Nothing was sent to %1: %2").arg(cluster.name, withFullStop(refusal));
+    };
+    QStringList lines{sentenceOf(clusters.own.label, m_passed, m_refusals[0]) + u' ' +
+                      sentenceOf(clusters.second.label, passed, m_refusals[1])};
+    if (m_refusals[0].isEmpty() && m_refusals[1].isEmpty()) {
+        lines += differenceLines(*m_runs, m_model);
+    }
+    lines << firstOpenWrite << firstProblem;
+    if (!m_second->environment.empty() && m_refusals[1].isEmpty()) {
+        lines.append(tr("%1 used the environment %2.")
+                         .arg(clusters.second.label.name, QString::fromStdString(m_second->environment)));
+    }
+    if (passed < all) {
+        kind = StatusKind::Error;
+    } else if (differs && kind == StatusKind::Ok) {
+        kind = StatusKind::Warning;
+    }
+    lines.removeAll(QString());
+    return lines;
 }
 
 void CollectionRunner::finishRun() {
     const std::size_t all = requestCount(*m_runs);
-    const QString sentence = tr("%1 of %2 passed.").arg(m_passed).arg(countText(all, tr("request"), tr("requests")));
+    QString sentence = tr("%1 of %2 passed.").arg(m_passed).arg(countText(all, tr("request"), tr("requests")));
     const bool isGood = m_passed == all;
     QStringList details;
     std::string failed;
@@ -214,10 +412,15 @@ void CollectionRunner::finishRun() {
         }
     }
     const StatusKind passedKind = details.isEmpty() ? StatusKind::Ok : StatusKind::Warning;
-    if (m_stop.isCancelled() && !isGood) {
+    if (m_stop.isCancelled() && (!isGood || m_second != nullptr)) {
         details.prepend(tr("The run was stopped."));
     }
-    m_messages.showMessage(isGood ? passedKind : StatusKind::Error, sentence, details.join(u' '));
+    StatusKind kind = isGood ? passedKind : StatusKind::Error;
+    if (m_second != nullptr) {
+        details = secondSummary(kind) + details;
+        sentence = details.takeFirst();
+    }
+    m_messages.showMessage(kind, sentence, details.join(m_second != nullptr ? u'\n' : u' '));
     m_showsPlainSummary = details.isEmpty();
     // The response pane has the details of the first failure, else of the selected request.
     if (const QModelIndex row = m_model.indexOf(failed); row.isValid()) {
@@ -231,9 +434,14 @@ void CollectionRunner::finishRun() {
 }
 
 void CollectionRunner::reportProgress() {
-    tellJob(*this,
-            isRunning() ? tr("running collection: %1 of %2").arg(m_outcomeCount).arg(requestCount(*m_runs)) : QString(),
-            [this] { m_stop.cancel(); });
+    QString job;
+    if (m_connecting) {
+        job = tr("connecting for the collection");
+    } else if (isRunning()) {
+        const std::size_t clusterCount = m_second != nullptr ? 2 : 1;
+        job = tr("running collection: %1 of %2").arg(m_outcomeCount).arg(clusterCount * requestCount(*m_runs));
+    }
+    tellJob(*this, job, [this] { m_connecting ? withdraw() : m_stop.cancel(); });
     Q_EMIT stateChanged();
 }
 

@@ -99,7 +99,7 @@ void ProduceLauncher::linkToRecord(const SendResult& result) {
     MessageBar& outcome = m_response.outcome();
     // An address that the user names may be another cluster's.
     if (result.exchange->apiKey != api_key::kProduce || result.response == nullptr || result.routing.empty() ||
-        !m_response.isShowing(*result.exchange) || outcome.kind() != StatusKind::Ok) {
+        !m_response.isShowing(*result.exchange) || m_response.isOfSecondCluster() || outcome.kind() != StatusKind::Ok) {
         return;
     }
     const EntityNames names = entityNames(m_view.snapshot.get());

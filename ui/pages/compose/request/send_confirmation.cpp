@@ -50,6 +50,11 @@ void SendConfirmation::followAsking(bool isAsking) {
 }
 
 void SendConfirmation::confirm() {
+    if (const ClusterPreview* second = m_pane.second()) {
+        Q_EMIT aboutToWriteToSecond();
+        m_sender.sendToBoth(m_pane.first().refusal(), second->refusal());
+        return;
+    }
     if (m_pane.waiver().isChecked()) {
         m_waivedApis.insert(m_asked.api);
     }
@@ -71,7 +76,13 @@ void SendConfirmation::openIncremental() {
         Q_EMIT failed(QString::fromStdString(body.error().text()));
         return;
     }
+    const std::string alsoSendTo = m_current->stored.alsoSendTo;
     m_tabs.openComposed({apiKey, version, m_header.target().value().toStdString(), {}, std::move(body->draft), {}}, {});
+    if (!alsoSendTo.empty()) {
+        m_current->stored.alsoSendTo = alsoSendTo;
+        m_tabs.keepCurrent();
+        Q_EMIT secondClusterCopied();
+    }
     askIfNeeded();
 }
 
@@ -92,11 +103,19 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
     return Change{api, isOneRequest ? QString() : tr("These bytes contain %1, which modifies the cluster.").arg(api)};
 }
 
+bool SendConfirmation::mayBeWaived(const QString& caveat) const {
+    return caveat.isEmpty() && !hasTypedAddress() && m_current->stored.alsoSendTo.empty();
+}
+
 bool SendConfirmation::askIfNeeded() {
     const auto found = change();
-    if (!found || m_workbench.settings().readOnly ||
-        (found->caveat.isEmpty() && !hasTypedAddress() &&
-         (m_waivedApis.contains(found->api) || m_current.isRoutineStep()))) {
+    const ClusterPair* clusters = m_sender.clusters();
+    // Read-only mode refuses by itself.
+    const bool isRefused = clusters != nullptr
+                               ? !clusters->own.writeRefusal().isEmpty() && !clusters->second.writeRefusal().isEmpty()
+                               : m_workbench.settings().readOnly;
+    if (!found || isRefused ||
+        (mayBeWaived(found->caveat) && (m_waivedApis.contains(found->api) || m_current.isRoutineStep()))) {
         return false;
     }
     m_reason.clear();
@@ -106,7 +125,8 @@ bool SendConfirmation::askIfNeeded() {
 
 void SendConfirmation::sendOrAsk() {
     if (!askIfNeeded()) {
-        m_sender.send(change() || m_waivedApis.contains(m_current.sentApiName()));
+        m_sender.send(m_current->stored.alsoSendTo.empty() &&
+                      (change() || m_waivedApis.contains(m_current.sentApiName())));
     }
 }
 
@@ -119,7 +139,7 @@ void SendConfirmation::ask(const Change& asked) {
     m_asked = asked;
     m_messages.clear();
     m_pane.waiver().setChecked(false);
-    m_pane.waiver().setVisible(asked.caveat.isEmpty() && !hasTypedAddress());
+    m_pane.waiver().setVisible(mayBeWaived(asked.caveat));
     m_pane.waiver().setToolTip(tr("Applies to %1 in this window, until it connects again").arg(asked.api));
     withdraw();
     review(0);
@@ -140,8 +160,7 @@ void SendConfirmation::follow() {
     }
 }
 
-void SendConfirmation::review(int delayMs) {
-    m_described = {m_current.frame(), m_header.target().value()};
+WriteQuestion SendConfirmation::questionFor(const PreviewSource& source, Result<SendRequest> request, int delayMs) {
     const QString fixed = m_reason.isEmpty() ? m_asked.caveat : m_reason;
     const auto headline = [this, fixed](const std::vector<WritePreview>& previews) {
         const std::int32_t brokerId = previews.empty() ? -1 : previews.front().destination.brokerId;
@@ -150,14 +169,31 @@ void SendConfirmation::review(int delayMs) {
                    : fixed;
     };
     std::vector<PlannedRequest> planned;
-    planned.push_back({m_sender.requestTo(m_header.target().target().value_or(RequestTarget()))});
-    m_pane.ask({.source = {&m_workbench, m_workbench.settings(), m_current.cluster()},
-                .requests = plannedList(std::move(planned)),
-                .button = tr("Send %1").arg(m_asked.api),
-                .headline = headline,
-                .countsEffects = fixed.isEmpty(),
-                .mayConfirmUnread = !hasTypedAddress(),
-                .delayMs = delayMs});
+    if (request) {
+        planned.push_back({std::move(*request)});
+    }
+    return {.source = source,
+            .requests = plannedList(std::move(planned)),
+            .button = tr("Send %1").arg(m_asked.api),
+            .headline = headline,
+            .countsEffects = fixed.isEmpty(),
+            .mayConfirmUnread = !hasTypedAddress() && m_sender.clusters() == nullptr,
+            .delayMs = delayMs,
+            .refusal = request ? QString() : withFullStop(QString::fromStdString(request.error().text()))};
+}
+
+void SendConfirmation::review(int delayMs) {
+    m_described = {m_current.frame(), m_header.target().value()};
+    WriteQuestion own = questionFor({&m_workbench, m_workbench.settings(), m_current.cluster()},
+                                    m_sender.requestTo(m_header.target().target().value_or(RequestTarget())), delayMs);
+    const ClusterPair* clusters = m_sender.clusters();
+    if (clusters == nullptr) {
+        m_pane.ask(std::move(own));
+        return;
+    }
+    WriteQuestion second = questionFor(clusters->second.source, m_sender.secondRequest(), delayMs);
+    clusters->nameParts(own, second);
+    m_pane.ask(std::move(own), std::move(second));
 }
 
 }  // namespace brokerscope

@@ -101,7 +101,9 @@ SharedTab TabController::exampleTab(int apiKey, int version) const {
 
 void TabController::open(const SharedTab& tab, SharedTab replaced) {
     capture();
-    if (replaced == nullptr) {
+    if (replaced != nullptr) {
+        tab->stored.alsoSendTo = replaced->stored.alsoSendTo;
+    } else {
         replaced = m_bar->latest([this](const RequestTab& other) {
             return other.isReusable() && (!other.isBlank || &other == current().get());
         });

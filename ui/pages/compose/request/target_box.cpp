@@ -5,6 +5,7 @@
 
 #include <QAbstractItemView>
 #include <QSignalBlocker>
+#include <QStandardItemModel>
 #include <QStyle>
 #include <QStyleOptionComboBox>
 
@@ -17,6 +18,8 @@ namespace {
 constexpr int kMostLetters = 36;   // of a text that the box grows for
 constexpr int kLeastLetters = 12;  // a longer one ends in an ellipsis
 constexpr int kRoomBesideText = 10;
+constexpr int kMaxVisibleTargets = 20;
+constexpr int kProfileIdRole = Qt::UserRole + 1;
 
 }  // namespace
 
@@ -27,7 +30,9 @@ TargetBox::TargetBox(QWidget* parent) : QComboBox(parent) {
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     setAccessibleName(tr("Target"));
     lineEdit()->setPlaceholderText(tr("ID or HOST:PORT"));
+    setMaxVisibleItems(kMaxVisibleTargets);
     fill();
+    connect(this, &QComboBox::activated, this, &TargetBox::followActivation);
     connect(this, &QComboBox::currentTextChanged, this, [this] {
         m_outline->setVisible(!target());
         setToolTip(explanation());
@@ -62,6 +67,53 @@ void TargetBox::setSnapshot(std::shared_ptr<const ClusterSnapshot> snapshot) {
     fill();
 }
 
+void TargetBox::setOtherClusters(std::vector<ClusterLabel> clusters, const QString& selectedProfileId) {
+    m_others = std::move(clusters);
+    m_selectedOther = selectedProfileId;
+    fill();
+}
+
+void TargetBox::addOtherClusters() {
+    if (!m_others.empty()) {
+        insertSeparator(count());
+    }
+    for (const ClusterLabel& other : m_others) {
+        const QString text = other.profileId == m_selectedOther ? tr("Stop sending to %1") : tr("Also send to %1");
+        addItem(clusterIcon(other), text.arg(other.name));
+        setItemData(count() - 1, other.profileId, kProfileIdRole);
+    }
+    enableOtherClusters(view()->isVisible());
+}
+
+// Only the open list offers them: the wheel and the arrow keys must not add a cluster in passing.
+void TargetBox::enableOtherClusters(bool isEnabled) {
+    const auto& items = *qobject_cast<QStandardItemModel*>(model());
+    for (int row = count() - static_cast<int>(m_others.size()); row < count(); ++row) {
+        items.item(row)->setEnabled(isEnabled);
+    }
+}
+
+void TargetBox::showPopup() {
+    m_valueAtPopup = value();
+    enableOtherClusters(true);
+    QComboBox::showPopup();
+}
+
+void TargetBox::hidePopup() {
+    QComboBox::hidePopup();
+    // The selection is reported after this call.
+    QMetaObject::invokeMethod(
+        this, [this] { enableOtherClusters(view()->isVisible()); }, Qt::QueuedConnection);
+}
+
+void TargetBox::followActivation(int index) {
+    const QString profileId = itemData(index, kProfileIdRole).toString();
+    if (!profileId.isEmpty()) {
+        choose(m_valueAtPopup.isEmpty() ? QStringLiteral("auto") : m_valueAtPopup);
+        Q_EMIT otherClusterSelected(profileId == m_selectedOther ? QString() : profileId);
+    }
+}
+
 void TargetBox::fill() {
     const QString typed = currentText();
     const int known = findText(typed, Qt::MatchExactly);
@@ -78,6 +130,7 @@ void TargetBox::fill() {
                         QString::number(broker.id));
             }
         }
+        addOtherClusters();
         choose(value);
     }
     view()->setMinimumWidth(view()->sizeHintForColumn(0) + style()->pixelMetric(QStyle::PM_ScrollBarExtent));

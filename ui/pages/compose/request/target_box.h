@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/workbench/send_request.h"
+#include "ui/style/cluster_label.h"
 
 #include <QComboBox>
 
@@ -23,6 +24,8 @@ public:
     void setRouting(const QString& routing);
     // The brokers to offer; null: none are known. A target that was chosen or typed stays.
     void setSnapshot(std::shared_ptr<const ClusterSnapshot> snapshot);
+    // The list ends with these. Selecting one leaves the target as it is, and emits otherClusterSelected().
+    void setOtherClusters(std::vector<ClusterLabel> clusters, const QString& selectedProfileId);
 
     // What target() parses: "auto", "any", an id, HOST:PORT.
     QString value() const;
@@ -33,17 +36,26 @@ public:
     QString explanation() const;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
+    void showPopup() override;
+    void hidePopup() override;
 
 Q_SIGNALS:
     void targetChanged();
+    void otherClusterSelected(const QString& profileId);  // empty: the selected one was selected again
 
 private:
     void fill();
+    void addOtherClusters();
+    void enableOtherClusters(bool isEnabled);
+    void followActivation(int index);
     void choose(const QString& value);
     int widthFor(int textWidth) const;
 
     std::shared_ptr<const ClusterSnapshot> m_snapshot;
     QString m_routing;
+    std::vector<ClusterLabel> m_others;
+    QString m_selectedOther;
+    QString m_valueAtPopup;
     ProblemOutline* m_outline = nullptr;
 };
 

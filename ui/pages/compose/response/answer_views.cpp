@@ -9,8 +9,10 @@
 #include "ui/widgets/tables/text_table.h"
 
 #include <QPushButton>
+#include <QScrollBar>
 #include <QStackedWidget>
 #include <QTableView>
+#include <QTreeView>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -76,8 +78,7 @@ void AnswerViews::addTimes(const Exchange& exchange, const QString& request) {
     }
 }
 
-void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer) {
-
+void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer, const ClusterLabel& cluster) {
     const QString request =
         QStringLiteral("%1 v%2").arg(apiText(m_registry, exchange)).arg(exchange.apiVersion.value_or(-1));
     addTimes(exchange, request);
@@ -85,7 +86,7 @@ void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> a
         m_inspector.setView(Inspector::View::TreeAndHex);  // which says why there is none
     }
     if (answer != nullptr) {
-        m_latest = {tr("%1 at %2").arg(request, wallTimeText(exchange)), std::move(answer)};
+        m_latest = {tr("%1 at %2").arg(request, wallTimeText(exchange)), std::move(answer), cluster};
     }
 }
 
@@ -109,12 +110,18 @@ void AnswerViews::compare() {
     }
     if (m_comparison == nullptr) {
         auto* bytes = new QPushButton(icon(QStringLiteral("compare")), tr("Compare bytes"));
-        connect(bytes, &QPushButton::clicked, this, [this] { Q_EMIT bytesWanted(m_before, m_latest); });
+        connect(bytes, &QPushButton::clicked, this, [this] { Q_EMIT bytesWanted(m_before, m_after); });
         m_comparison = new ComparisonView;
         m_comparison->hideBytes(bytes);
         connect(m_comparison, &ComparisonView::rightBytesSelected, this, [this](const ByteSpan& span) {
             if (m_inspector.document() != nullptr) {
                 m_inspector.link()->select({span, std::nullopt}, this);
+            }
+        });
+        connect(m_comparison, &ComparisonView::compared, this, [this] {
+            m_comparison->tree().doItemsLayout();
+            if (m_comparison->tree().verticalScrollBar()->maximum() > 0) {
+                Q_EMIT comparisonOverflowed();
             }
         });
         auto* page = new QWidget;
@@ -129,9 +136,15 @@ void AnswerViews::compare() {
     }
     m_diff->setCurrentIndex(1);
     const Baseline& baseline = m_baselines.at(m_baseline->currentIndex());
-    m_before = {baseline.title, baseline.open()};
+    m_before = {baseline.title, baseline.open(), baseline.cluster};
+    m_after = m_latest;
+    if (m_before.cluster.profileId != m_after.cluster.profileId) {
+        for (ComparedMessage* side : {&m_before, &m_after}) {
+            side->title = side->cluster.name.isEmpty() ? side->title : side->cluster.name;
+        }
+    }
     m_before.document->showSecrets(m_inspector.showsSecrets());
-    m_comparison->compare(m_before, m_latest);
+    m_comparison->compare(m_before, m_after);
 }
 
 void AnswerViews::setBaselines(QList<Baseline> baselines) {

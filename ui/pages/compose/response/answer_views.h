@@ -27,10 +27,11 @@ public:
     AnswerViews(const SchemaRegistry& registry, Inspector& inspector);
 
     // Before the inspector shows it. `answer` is null where none came.
-    void take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer);
+    void take(const Exchange& exchange, std::shared_ptr<OpenDocument> answer, const ClusterLabel& cluster);
     struct Baseline {
         QString title;
         std::function<std::shared_ptr<OpenDocument>()> open;
+        ClusterLabel cluster = {};
     };
     // What Diff can compare the next response with; the first is the default.
     void setBaselines(QList<Baseline> baselines);
@@ -42,6 +43,7 @@ public:
 
 Q_SIGNALS:
     void bytesWanted(const brokerscope::ComparedMessage& before, const brokerscope::ComparedMessage& after);
+    void comparisonOverflowed();  // not all of its rows are in view
 
 private:
     void follow();
@@ -62,6 +64,7 @@ private:
     QComboBox* m_baseline;
     ComparedMessage m_before;
     ComparedMessage m_latest;
+    ComparedMessage m_after;  // m_latest, with the title that it has beside m_before
 };
 
 }  // namespace brokerscope

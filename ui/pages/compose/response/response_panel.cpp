@@ -22,6 +22,7 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/behaviour/font_follower.h"
 #include "ui/widgets/empty_page.h"
+#include "ui/widgets/maximize_button.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/title_bar.h"
@@ -77,6 +78,13 @@ bool isListResponse(const std::shared_ptr<const ValueTree>& response) {
     return response->nodes.size() > kMaxCountedNodes || MessageTable::of(body)->rowCount() > 1;
 }
 
+// Null: it has none, or the tab no longer holds it.
+const TabResponse* counterpartIn(const RequestTab& tab, const TabResponse& response) {
+    const auto found = std::ranges::find(tab.responses, response.counterpart,
+                                         [](const TabResponse& other) { return other.result.exchange; });
+    return found != tab.responses.end() ? &*found : nullptr;
+}
+
 }  // namespace
 
 ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
@@ -105,6 +113,7 @@ ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     });
     connect(m_meaning, &MessageBar::cleared, this, [this] { m_withoutAssertions.reset(); });
     TitleBar* title = &m_inspector->titleBar();
+    title->layout()->setSpacing(Metrics::Spacing / 2);  // the latency has to fit between the stepper and the views
     title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     followFont(*title, [title] { title->setMinimumWidth(kMinTitleLetters * title->fontMetrics().averageCharWidth()); });
     setUpStepper();
@@ -112,6 +121,7 @@ ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
     m_inspector->fieldTree().setHeaderHidden(true);
     showTitle();
     connect(m_inspector, &Inspector::pathHovered, this, &ResponsePanel::pathHovered);
+    connect(m_views, &AnswerViews::comparisonOverflowed, this, &ResponsePanel::makeRoom);
 }
 
 void ResponsePanel::setUpStepper() {
@@ -153,9 +163,15 @@ void ResponsePanel::showTab(RequestTab& tab, const RequestTabBar& tabs, bool isN
         return;
     }
     offerBaselines(tab, position, tabs);
+    const TabResponse* counterpart = counterpartIn(tab, *response);
+    m_cluster = response->cluster;
+    m_prefersDiff = counterpart != nullptr && counterpart->result.response != nullptr &&
+                    (isNew || !m_chosenViews.contains(response->result.exchange->apiKey.value_or(-1)));
+    m_mayMaximize = m_prefersDiff && isNew;
     const QString when = response->isCaptured ? tr("captured %1") : tr("sent %1");
     showResult(response->result,
                isNew ? QString() : when.arg(historyTimeText(response->result.exchange->times.wallMs)));
+    showClusters(*response, counterpart);
     m_isPrevious = response->isOfEarlierConnection;
     if (!response->restoredNote.isEmpty()) {
         addNote(response->restoredNote);
@@ -165,23 +181,66 @@ void ResponsePanel::showTab(RequestTab& tab, const RequestTabBar& tabs, bool isN
     showTitle();
 }
 
-// The tab's earlier responses, newest first, then its later ones, then the latest of each other tab.
+// One green line must not stand for both clusters.
+void ResponsePanel::showClusters(const TabResponse& shown, const TabResponse* counterpart) {
+    if (shown.cluster.name.isEmpty() || m_meaning->isHidden()) {
+        return;
+    }
+    m_meaning->setCause(tr("%1: %2").arg(shown.cluster.name, m_meaning->cause()));
+    if (counterpart == nullptr) {
+        return;
+    }
+    const SendResult& other = counterpart->result;
+    const SchemaRegistry& registry = m_context.registry();
+    const std::string line = exchangeInfoOfTrees(registry, *other.exchange, other.request, other.response);
+    const QString info = line.empty() ? outcomeText(registry, *other.exchange) : QString::fromStdString(line);
+    m_meaning->setNextStep(
+        (m_meaning->nextStep() + u'\n' + tr("%1: %2").arg(counterpart->cluster.name, visibleText(info))).trimmed());
+    if (hasProblem(*other.exchange) && m_meaning->kind() != StatusKind::Error) {
+        m_meaning->setKind(StatusKind::Warning);
+    }
+}
+
+void ResponsePanel::makeRoom() {
+    if (!std::exchange(m_mayMaximize, false) || !isVisible()) {
+        return;
+    }
+    m_inspector->focusView();
+    if (auto* button = m_inspector->titleBar().findChild<MaximizeButton*>();
+        button != nullptr && !button->isChecked()) {
+        button->setChecked(true);
+        m_hasMaximized = true;
+    }
+}
+
+void ResponsePanel::restoreSize() {
+    if (std::exchange(m_hasMaximized, false)) {
+        MaximizeButton::restoreAll(*this);
+    }
+}
+
+// The other cluster's response to the same request, the tab's earlier responses, newest first, then its later ones,
+// then the latest of each other tab.
 void ResponsePanel::offerBaselines(const RequestTab& tab, std::size_t shown, const RequestTabBar& tabs) {
     QList<AnswerViews::Baseline> baselines;
-    const auto offer = [&](const SendResult& other, const QString& name) {
+    const auto offer = [&](const TabResponse& response, const QString& name) {
+        const SendResult& other = response.result;
         if (other.response != nullptr && other.exchange->apiKey == tab.responses[shown].result.exchange->apiKey) {
-            baselines.append(
-                {tr("%1 at %2").arg(name, wallTimeText(*other.exchange)), [this, other] {
-                     return documentsOf(m_context, *other.exchange, {other.request, other.response}).response;
-                 }});
+            const QString named =
+                response.cluster.name.isEmpty() ? name : tr("%1: %2").arg(response.cluster.name, name);
+            const auto open = [this, other] {
+                return documentsOf(m_context, *other.exchange, {other.request, other.response}).response;
+            };
+            baselines.insert(other.exchange == tab.responses[shown].counterpart ? 0 : baselines.size(),
+                             {tr("%1 at %2").arg(named, wallTimeText(*other.exchange)), open, response.cluster});
         }
     };
     const std::size_t count = tab.responses.size();
     for (std::size_t back = 1; back < count; ++back) {
-        const SendResult& other = tab.responses[(shown + count - back) % count].result;
-        offer(other, (tab.responses[(shown + count - back) % count].isCaptured ? tr("captured %1 v%2") : tr("%1 v%2"))
-                         .arg(apiText(m_context.registry(), *other.exchange))
-                         .arg(other.exchange->apiVersion.value_or(-1)));
+        const TabResponse& other = tab.responses[(shown + count - back) % count];
+        offer(other, (other.isCaptured ? tr("captured %1 v%2") : tr("%1 v%2"))
+                         .arg(apiText(m_context.registry(), *other.result.exchange))
+                         .arg(other.result.exchange->apiVersion.value_or(-1)));
     }
     QList<SharedTab> others = tabs.tabs();
     std::ranges::sort(others, std::greater(), &RequestTab::lastUse);
@@ -189,8 +248,8 @@ void ResponsePanel::offerBaselines(const RequestTab& tab, std::size_t shown, con
         if (other.get() == &tab || other->responses.empty()) {
             continue;
         }
-        const SendResult& latest = other->responses.back().result;
-        const int version = latest.exchange->apiVersion.value_or(-1);
+        const TabResponse& latest = other->responses.back();
+        const int version = latest.result.exchange->apiVersion.value_or(-1);
         offer(latest, version == other->version ? tabs.title(*other)
                                                 : tr("%1 (sent as v%2)").arg(tabs.title(*other)).arg(version));
     }
@@ -212,7 +271,7 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
                 when.isEmpty() ? tr("The request is kept in the form.") : QString());
     const auto answer = documentsOf(m_context, exchange, {result.request, result.response}).response;
     const QScopedValueRollback showing(m_isShowingResult, true);
-    m_views->take(exchange, answer);
+    m_views->take(exchange, answer, m_cluster);
     m_inspector->setDocument(answer);
     if (answer != nullptr) {
         m_inspector->setView(viewFor(*answer));
@@ -221,6 +280,9 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
 
 Inspector::View ResponsePanel::viewFor(const OpenDocument& document) const {
     using enum Inspector::View;
+    if (m_prefersDiff) {
+        return m_views->diffView();
+    }
     const bool hasRecords = document.errors().empty() && !recordSetsOf(document.message(), 1).empty();
     const auto chosen = m_chosenViews.find(m_exchange->apiKey.value_or(-1));
     if (chosen != m_chosenViews.end() && (chosen->second != Records || hasRecords)) {
@@ -292,6 +354,9 @@ void ResponsePanel::addNote(const QString& note) {
 void ResponsePanel::clear(const QString& reason) {
     m_answered.reset();
     m_exchange = nullptr;
+    m_cluster = {};
+    m_prefersDiff = false;
+    m_mayMaximize = false;
     showTitle();
     m_inspector->titleBar().setFacts({});
     m_meaning->clear();
@@ -322,8 +387,8 @@ void ResponsePanel::showTitle() {
     }
     facts.append(brokerText(*m_exchange));
     if (const double latency = timingOf(m_exchange->times).totalMs; latency >= 0) {
-        // Beside the stepper, there may be room for only one.
-        facts.insert(m_position->parentWidget()->isHidden() ? facts.size() : 0, millisText(latency));
+        // The last chips give way where room is short.
+        facts.insert(m_position->parentWidget()->isHidden() ? 1 : 0, millisText(latency));
     }
     facts.removeAll(QString());
     m_inspector->titleBar().setFacts(facts.join(QStringLiteral(" · ")));

@@ -40,6 +40,8 @@ public:
     // What would be sent now. An answer to something else is still shown, but steps back and says so.
     void setFormRequest(int apiKey, int version);
     bool isOfEarlierRequest() const;
+    bool isOfSecondCluster() const { return m_exchange != nullptr && m_cluster.isSecond(); }
+    void restoreSize();  // if it has maximized itself for the differences between two clusters
     Inspector& inspector() const { return *m_inspector; }
     MessageBar& outcome() const { return *m_meaning; }  // what the response means; the next steps go here
     AnswerViews& views() const { return *m_views; }
@@ -60,6 +62,8 @@ private:
     };
     void showMeaning(const SendResult& result);
     void showTitle();
+    void showClusters(const TabResponse& shown, const TabResponse* counterpart);
+    void makeRoom();
     void setUpStepper();
     void offerBaselines(const RequestTab& tab, std::size_t shown, const RequestTabBar& tabs);
     Inspector::View viewFor(const OpenDocument& document) const;
@@ -76,6 +80,10 @@ private:
     std::shared_ptr<const Exchange> m_exchange;  // of that result
     bool m_isPrevious = false;
     QString m_when;
+    ClusterLabel m_cluster;      // of the response that is shown
+    bool m_prefersDiff = false;  // that has a counterpart
+    bool m_mayMaximize = false;  // and has just arrived
+    bool m_hasMaximized = false;
     std::optional<Headline> m_withoutAssertions;   // while failed ones change the headline
     std::map<int, Inspector::View> m_chosenViews;  // by API key
     bool m_isShowingResult = false;                // a change of view is then not the user's

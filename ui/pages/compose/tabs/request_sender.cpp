@@ -5,6 +5,7 @@
 #include "core/workbench/client/write_outcome.h"
 #include "core/workbench/raw_request.h"
 #include "ui/models/base/pool_work.h"
+#include "ui/parts/exchanges/exchange_texts.h"
 
 #include <QDateTime>
 #include <QTimer>
@@ -22,6 +23,14 @@ QString writeOutcomeLine(const ReadingContext& context, const ByteBuffer& frame,
     }
     const bool isWrite = changeByRawBytes(context.registry(), frame, {{}, true}, context.limits()).has_value();
     return QString::fromUtf8(writeOutcomeText(writeOutcomeWithoutResult(isWrite, mayHaveBeenSent(sending))));
+}
+
+QFuture<Result<SendResult>> refusedSending(const QString& reason) {
+    QPromise<Result<SendResult>> promise;
+    promise.start();
+    promise.addResult(Result<SendResult>(failure(MessageId::Other, {reason.toStdString()})));
+    promise.finish();
+    return promise.future();
 }
 
 }  // namespace
@@ -77,41 +86,132 @@ SendRequest RequestSender::requestTo(RequestTarget target) {
     return request;
 }
 
-void RequestSender::send(bool isConfirmed) {
+const ClusterPair* RequestSender::clusters() const {
+    const bool isOfTab = m_clusters && m_clusters->second.label.profileId.toStdString() == m_current->stored.alsoSendTo;
+    return isOfTab ? &*m_clusters : nullptr;
+}
+
+Result<SendRequest> RequestSender::secondRequest() {
+    SendRequest request =
+        requestTo(RequestTarget::parse(m_current.editors().target.toStdString()).value_or(RequestTarget()));
+    if (request.header) {
+        request.header = m_current.draft().writtenHeader().clone();  // its profile has its own client id
+    }
+    return clusters()->adaptToSecond(request).map([&request] { return std::move(request); });
+}
+
+std::optional<SendRequest> RequestSender::stampedRequest() {
     if (m_rejectsInput()) {
-        return;
+        return std::nullopt;
     }
     if (!m_current.isEditingBytes()) {
         renewHeader();
         m_current.draft().stampRecords(QDateTime::currentMSecsSinceEpoch());
     }
-    if (auto request = makeRequest()) {
-        m_isCorrelationIdUsed = true;
-        request->mayMakeTopics = isConfirmed;
-        start(std::move(*request));
+    auto request = makeRequest();
+    m_isCorrelationIdUsed = m_isCorrelationIdUsed || request.has_value();
+    return request;
+}
+
+void RequestSender::send(bool isConfirmed) {
+    auto request = stampedRequest();
+    if (!request) {
+        return;
+    }
+    request->mayMakeTopics = isConfirmed;
+    if (const ClusterPair* pair = clusters()) {
+        startPair(std::move(*request), pair->own.failure, pair->second.failure, false);
+    } else if (m_current->stored.alsoSendTo.empty()) {
+        start(m_workbench.send(std::move(*request)));
+    } else {
+        Q_EMIT notConnected();
     }
 }
 
-void RequestSender::start(SendRequest request) {
+void RequestSender::sendToBoth(const QString& ownRefusal, const QString& secondRefusal) {
+    if (auto request = clusters() != nullptr ? stampedRequest() : std::nullopt) {
+        startPair(std::move(*request), ownRefusal, secondRefusal, true);
+    }
+}
+
+void RequestSender::startPair(SendRequest request, const QString& ownRefusal, const QString& secondRefusal,
+                              bool isConfirmed) {
+    const SharedTab tab = m_current.tab();
+    if (!secondRefusal.isEmpty()) {
+        tab->sendingToSecond = refusedSending(secondRefusal);
+    } else if (auto second = secondRequest()) {
+        second->mayChange = isConfirmed;
+        second->mayMakeTopics = isConfirmed;
+        tab->sendingToSecond = m_clusters->second.source.workbench->send(std::move(*second));
+    } else {
+        tab->sendingToSecond = refusedSending(QString::fromStdString(second.error().text()));
+    }
+    const std::array sendings{ownRefusal.isEmpty() ? m_workbench.send(std::move(request)) : refusedSending(ownRefusal),
+                              tab->sendingToSecond};
+    const auto ended = [this, tab, sendings, clusters = *m_clusters, sent = m_current.frame(),
+                        running = std::make_shared<std::size_t>(sendings.size())] {
+        if (--*running == 0) {
+            finishPair(tab, clusters, sendings, sent);
+        }
+    };
+    start(sendings[0], m_clusters->own.label, ended);
+    whenDone(
+        sendings[1], this, [ended](const Result<SendResult>& /*result*/) { ended(); }, ended);
+}
+
+void RequestSender::finishPair(const SharedTab& tab, const ClusterPair& clusters,
+                               const std::array<Sending, 2>& sendings, const ByteBuffer& sent) {
+    PairReport report;
+    std::array<std::optional<TabResponse>, 2> responses;
+    for (std::size_t side = 0; side < sendings.size(); ++side) {
+        const ClusterLabel& cluster = side == 0 ? clusters.own.label : clusters.second.label;
+        const Result<SendResult> result =
+            sendings[side].isCanceled() ? Result<SendResult>(failure(MessageId::Cancelled)) : sendings[side].result();
+        if (result) {
+            const auto added = std::ranges::find(tab->responses, result->exchange,
+                                                 [](const TabResponse& known) { return known.result.exchange; });
+            responses[side] =
+                added != tab->responses.end() ? *added : TabResponse{.result = *result, .cluster = cluster};
+        } else if (side == 1 && result.error().id == MessageId::ChangeNotAllowed) {
+            report.secondQuestion = QString::fromStdString(result.error().arguments.front()) + u'.';
+        }
+        if (!result || result->exchange->failure) {
+            const QString cause =
+                result ? reasonText(*result->exchange) : QString::fromStdString(result.error().text());
+            const QString outcome = writeOutcomeLine(m_current.context(), sent, sendings[side]);
+            report.problems.append(tr("%1: %2 %3").arg(cluster.name, withFullStop(cause), outcome).trimmed());
+        }
+    }
+    report.hasResult = responses[0] || responses[1];
+    tab->addResponses(std::move(responses[0]), std::move(responses[1]));
+    Q_EMIT pairFinished(tab, report);
+}
+
+void RequestSender::start(const Sending& sending, const ClusterLabel& cluster, const std::function<void()>& ended) {
     Q_EMIT aboutToSend();
     m_current.rememberNames();
     m_current.showPlaceholder(tr("Waiting for the response…"));
     const SharedTab tab = m_current.tab();
     tab->followsCluster = false;
-    tab->sending = m_workbench.send(std::move(request));
+    tab->sending = sending;
     const ByteBuffer sent = m_current.frame();
-    const auto outcome = [this, sent, sending = tab->sending] {
-        return writeOutcomeLine(m_current.context(), sent, sending);
+    const auto outcome = [this, sent, sending] { return writeOutcomeLine(m_current.context(), sent, sending); };
+    const auto fail = [this, outcome, tab, cluster, ended](const Error& error) {
+        if (cluster.name.isEmpty() || error.id == MessageId::ChangeNotAllowed) {
+            Q_EMIT failed(tab, error, outcome());
+        }
+        ended();
     };
     whenDone(
         tab->sending, this,
-        [this, sent, outcome, tab, use = tab->lastUse](const Result<SendResult>& result) {
+        [this, sent, outcome, fail, tab, cluster, ended, use = tab->lastUse](const Result<SendResult>& result) {
             refreshAfter(result);
             if (!result) {
-                Q_EMIT failed(tab, result.error(), outcome());
+                fail(result.error());
                 return;
             }
             tab->addResponse(*result);
+            tab->responses.back().cluster = cluster;
             // The form follows a topic's new id, which is no edit.
             const ByteBuffer shown = m_current.frame();
             const bool showsSentBytes = result->exchange->request != nullptr && *result->exchange->request == shown;
@@ -120,11 +220,12 @@ void RequestSender::start(SendRequest request) {
             }
             Q_EMIT responseAdded(tab, outcome(), m_current->lastUse == use && sent != shown && !showsSentBytes);
             Q_EMIT finished(tab, *result);
+            ended();
         },
-        [this, outcome, tab] {
+        [fail, tab] {
             // Another request may have been sent meanwhile.
             if (tab->sending.isCanceled()) {
-                Q_EMIT failed(tab, Error{MessageId::Cancelled, {}, std::nullopt, {}}, outcome());
+                fail(Error{MessageId::Cancelled, {}, std::nullopt, {}});
             }
         });
     Q_EMIT started(tab);

@@ -1,8 +1,16 @@
 #pragma once
 
+#include "ui/pages/compose/clusters/cluster_pair.h"
 #include "ui/pages/compose/tabs/current_tab.h"
 
 namespace brokerscope {
+
+// What has gone wrong with a request to two clusters.
+struct PairReport {
+    QStringList problems;         // each begins with the name of its cluster
+    bool hasResult = false;       // the tab shows an exchange of this request
+    QString secondQuestion = {};  // why the second cluster gets it only after a confirmation
+};
 
 // Sends the request of the current tab, and adds the response to that tab, which may no longer be the current one. It
 // has no widgets and asks no questions. GUI thread. It borrows the workbench and the tab.
@@ -18,7 +26,13 @@ public:
     void setState(ClusterState state) { m_state = state; }
     void refreshIfConnected();
 
-    void send(bool isConfirmed);               // only a confirmed request may create topics
+    // Only a confirmed request may create topics. A second cluster gets nothing that would change it.
+    void send(bool isConfirmed);
+    // After a question with a part for each cluster. One with a refusal gets nothing.
+    void sendToBoth(const QString& ownRefusal, const QString& secondRefusal);
+    void setClusters(std::optional<ClusterPair> clusters) { m_clusters = std::move(clusters); }
+    const ClusterPair* clusters() const;       // null: the current tab has no second cluster, or that was not reached
+    Result<SendRequest> secondRequest();       // needs clusters(); errors: as ClusterPair::adaptToSecond()
     std::optional<SendRequest> makeRequest();  // nothing: not connected, or the input was rejected
     SendRequest requestTo(RequestTarget target);
     // Gives the draft the client id and an unused correlation id.
@@ -34,14 +48,24 @@ Q_SIGNALS:
     // `isEdited`: the request has changed since it was sent.
     void responseAdded(const brokerscope::SharedTab& tab, const QString& outcome, bool isEdited);
     void finished(const brokerscope::SharedTab& tab, const brokerscope::SendResult& result);  // after responseAdded()
+    // Both clusters have ended, and the tab has their responses. It replaces failed(), except for ChangeNotAllowed.
+    void pairFinished(const brokerscope::SharedTab& tab, const brokerscope::PairReport& report);
 
 private:
-    void start(SendRequest request);
+    using Sending = QFuture<Result<SendResult>>;
+
+    std::optional<SendRequest> stampedRequest();
+    void startPair(SendRequest request, const QString& ownRefusal, const QString& secondRefusal, bool isConfirmed);
+    void finishPair(const SharedTab& tab, const ClusterPair& clusters, const std::array<Sending, 2>& sendings,
+                    const ByteBuffer& sent);
+    void start(
+        const Sending& sending, const ClusterLabel& cluster = {}, const std::function<void()>& ended = [] {});
     void refreshAfter(const Result<SendResult>& result);
 
     Workbench& m_workbench;
     CurrentTab& m_current;
     std::function<bool()> m_rejectsInput;
+    std::optional<ClusterPair> m_clusters;
     ClusterState m_state = ClusterState::Disconnected;
     std::int32_t m_correlationId = 1'000'001;  // apart from those that connections count from 1
     bool m_isCorrelationIdUsed = false;        // by the last request, which is still shown above its response

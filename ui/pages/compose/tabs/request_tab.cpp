@@ -3,11 +3,12 @@
 #include "core/exchange/recording/used_topic_names.h"
 
 #include <algorithm>
+#include <array>
 
 namespace brokerscope {
 
 bool RequestTab::isReusable() const {
-    if (sending.isRunning() || !otherSteps.isEmpty()) {
+    if (isSending() || !otherSteps.isEmpty()) {
         return false;
     }
     return step ? !step->isHeld() && !step->hasUnsentEdits : stored.isPreview;
@@ -29,8 +30,9 @@ std::optional<StoredExchange> RequestTab::lastResponse() const {
     if (step && !shownResponse && step->sentBody.empty()) {
         return std::nullopt;
     }
-    const auto last = std::find_if(responses.rbegin(), responses.rend(),
-                                   [](const TabResponse& response) { return !response.isCaptured; });
+    const auto last = std::find_if(responses.rbegin(), responses.rend(), [](const TabResponse& response) {
+        return !response.isCaptured && !response.cluster.isSecond();
+    });
     if (last == responses.rend()) {
         return responseOfEarlierRun;
     }
@@ -78,6 +80,23 @@ void RequestTab::addResponse(const SendResult& result) {
         responses.pop_front();
     }
     shownResponse = responses.size() - 1;
+}
+
+void RequestTab::addResponses(std::optional<TabResponse> own, std::optional<TabResponse> second) {
+    std::array ordered{&second, &own};
+    if (own && second) {
+        own->counterpart = second->result.exchange;
+        second->counterpart = own->result.exchange;
+        if (own->result.response == nullptr && second->result.response != nullptr) {
+            std::ranges::reverse(ordered);
+        }
+    }
+    for (std::optional<TabResponse>* response : ordered) {
+        if (*response) {
+            addResponse((*response)->result);
+            responses.back() = std::move(**response);
+        }
+    }
 }
 
 }  // namespace brokerscope

@@ -6,6 +6,7 @@
 #include "core/workbench/workbench.h"
 #include "ui/models/draft/draft_model.h"
 #include "ui/pages/compose/collections/collection_link.h"
+#include "ui/style/cluster_label.h"
 #include "ui/widgets/tables/tree_view_state.h"
 
 #include <QList>
@@ -26,10 +27,12 @@ struct TabResponse {
     SendResult result;
     ConversationReply reply = {};
     bool isOfEarlierConnection = false;
-    bool isCaptured = false;                     // it came with a request that was opened from Traffic
-    std::optional<RequestVerdict> verdict = {};  // of the collection run that sent it
-    QString restoredNote = {};                   // when it was sent, if it is the last response of an earlier run
-    EntityNames storedNames = {};                // of its topics, from the history
+    bool isCaptured = false;                           // it came with a request that was opened from Traffic
+    std::optional<RequestVerdict> verdict = {};        // of the collection run that sent it
+    QString restoredNote = {};                         // when it was sent, if it is the last response of an earlier run
+    EntityNames storedNames = {};                      // of its topics, from the history
+    ClusterLabel cluster = {};                         // named if the request went to two clusters
+    std::shared_ptr<const Exchange> counterpart = {};  // the same request on the other one
 };
 
 // A request that a conversation filled in.
@@ -68,7 +71,8 @@ struct RequestTab {
     Endpoint shownAtCluster;              // that was connected when the tab was last shown
 
     QFuture<Result<SendResult>> sending;
-    std::deque<TabResponse> responses;  // oldest first
+    QFuture<Result<SendResult>> sendingToSecond;  // the cluster of stored.alsoSendTo
+    std::deque<TabResponse> responses;            // oldest first
     std::optional<std::size_t> shownResponse;
     QString placeholder;  // in place of a response
     std::optional<StoredExchange> responseOfEarlierRun;
@@ -91,6 +95,9 @@ struct RequestTab {
     bool isStorable() const;  // with its other steps
     // Makes it the shown one; an exchange that is there already is not added again.
     void addResponse(const SendResult& result);
+    // Of one request on two clusters. The own one is shown, unless only the second cluster has responded.
+    void addResponses(std::optional<TabResponse> own, std::optional<TabResponse> second);
+    bool isSending() const { return sending.isRunning() || sendingToSecond.isRunning(); }
     TabResponse* response() { return shownResponse ? &responses[*shownResponse] : nullptr; }
     std::optional<StoredExchange> lastResponse() const;      // that the history may have
     EntityNames responseNames(EntityNames ofCluster) const;  // with those that the shown response was stored with
