@@ -106,7 +106,7 @@ TEST_F(FilesOfTheWindow, ADroppedCaptureOpensInTraffic) {
     EXPECT_TRUE(waitUntil([&] { return page.exchange().inspector().tree() != nullptr; }));
     m_window.workspace().select(SourceId::Live);
     EXPECT_FALSE(page.sources().isCapture());
-    EXPECT_GT(page.model().hiddenCount(), 0U) << "the background requests of the run";
+    EXPECT_TRUE(waitUntil([&] { return page.model().hiddenCount() > 0; })) << "the background requests of the run";
 }
 
 TEST_F(FilesOfTheWindow, WhatCannotBeReadIsSaidOnThePage) {

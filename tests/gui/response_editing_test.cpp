@@ -4,6 +4,7 @@
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/records/writing/record_json.h"
+#include "ui/inspector/comparison_view.h"
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/compose/request/compose_header.h"
@@ -16,6 +17,7 @@
 #include "ui/pages/traffic/proxy/proxy_form.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/title_bar.h"
 
 #include <QAction>
 #include <fmt/format.h>
@@ -97,6 +99,8 @@ TEST_F(EditedResponse, TheSwitchLosesNeitherSide) {
     EXPECT_TRUE(page().header().sendButton().isVisible());
     switchTo(true);
     EXPECT_EQ(shownRule(), "api:Produce => set response.throttleTimeMs=2000 count=1");
+    const ComparisonView& comparison = *page().responseEditing().changes().findChild<ComparisonView*>();
+    EXPECT_TRUE(waitUntil([&] { return comparison.bar().heading() == u"1 difference"; }));
     page().tools().resetToExample();
     EXPECT_EQ(shownRule(), "");
     page().draft().undo();

@@ -93,7 +93,12 @@ void DraftForm::updateProblems() {
             break;
         }
         const QString path = QString::fromStdString(problem.path);
-        const QString sentence = QString::fromStdString(problem.text());
+        QString sentence = QString::fromStdString(problem.text());
+        if (problem.id == MessageId::TopicIdUnknown) {
+            // Unlike bscope, the window does not send the zero id in its place.
+            sentence = tr("No ID is known for topic %1, and this version needs one.")
+                           .arg(shownText(QString::fromStdString(problem.arguments.front())));
+        }
         shown.append({kindOf(problem.severity),
                       path.isEmpty() || sentence.startsWith(path) ? sentence
                                                                   : placeOfPath(path) + QStringLiteral(": ") + sentence,

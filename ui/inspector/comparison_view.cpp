@@ -120,13 +120,17 @@ void ComparisonView::start() {
     if (m_messages[0].document == nullptr) {
         return;
     }
+    ComparedPair pair = areClusters() ? ComparedPair::OfTwoClusters : ComparedPair::OfOneCluster;
+    if (m_messages[1].isEditedCopy) {
+        pair = ComparedPair::OriginalAndEdited;
+    }
     m_bar->setHeading(tr("Comparing…"));
     tellJob(*this, tr("comparing messages"), [this] { showNote(tr("The comparison was cancelled.")); });
     m_work.start(
         this,
         [copies = std::array{copyForComparison(*m_messages[0].document), copyForComparison(*m_messages[1].document)},
-         withEqual = m_showEqual->isChecked(), ofClusters = areClusters()](const CancelToken& cancel) {
-            return std::make_shared<const ComparisonRows>(compareDocuments(copies, withEqual, cancel, ofClusters));
+         withEqual = m_showEqual->isChecked(), pair](const CancelToken& cancel) {
+            return std::make_shared<const ComparisonRows>(compareDocuments(copies, withEqual, cancel, pair));
         },
         [this](const std::shared_ptr<const ComparisonRows>& rows) {
             tellJob(*this, {});

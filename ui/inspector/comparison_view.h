@@ -29,6 +29,7 @@ struct ComparedMessage {
     QString title;  // "tiny, frame 9"
     std::shared_ptr<OpenDocument> document;
     ClusterLabel cluster = {};  // between two clusters, their addresses and broker ids are expected to differ
+    bool isEditedCopy = false;  // of the left side: its ids and times are real differences
 };
 
 // The differences between two messages, beside the bytes of both. A row marks its bytes on both sides, and a byte

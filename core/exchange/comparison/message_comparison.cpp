@@ -256,6 +256,10 @@ private:
         if (!expected && isBoth && m_options.alsoExpected) {
             expected = m_options.alsoExpected(left, right);
         }
+        if (expected && m_options.isEdit && expected->kind != ExpectedDifference::Kind::Size &&
+            expected->kind != ExpectedDifference::Kind::Checksum) {
+            expected.reset();
+        }
         if (expected) {
             addExpected(values, *expected);
         } else {

@@ -62,6 +62,7 @@ struct MessageComparisonOptions {
     std::size_t maxParts = kMaxParts;                       // record sets, batches and structures opened on both sides
     std::uint64_t maxDecompressed = Limits().decompressed;  // bytes on both sides; the last pair may exceed it
     CancelToken cancel = {};
+    bool isEdit = false;  // the right message is an edited copy, whose ids and times are expected to be the same
     // For a replay, in which the cluster has assigned other IDs. Empty: keys and values stand for themselves.
     KeyText keyText = {};
     std::function<bool(const NodeRef& left, const NodeRef& right)> isCounterpart = {};

@@ -148,11 +148,12 @@ std::shared_ptr<OpenDocument> copyForComparison(const OpenDocument& document) {
 }
 
 ComparisonRows compareDocuments(const std::array<std::shared_ptr<OpenDocument>, 2>& copies, bool withEqual,
-                                const CancelToken& cancel, bool areClusters) {
+                                const CancelToken& cancel, ComparedPair pair) {
     const DocumentContext& context = copies[0]->context();
     MessageComparisonOptions options{
         .withEqual = withEqual, .maxDecompressed = context.limits.decompressed, .cancel = cancel};
-    if (areClusters) {
+    options.isEdit = pair == ComparedPair::OriginalAndEdited;
+    if (pair == ComparedPair::OfTwoClusters) {
         options.alsoExpected = [registry = context.registry](const NodeRef& left, const NodeRef& right) {
             return expectedBetweenClusters(*registry, left, right);
         };

@@ -39,9 +39,10 @@ struct ComparisonRows {
 
 // A copy of the document for compareDocuments(). Keys and values of records stay bytes in it. GUI thread.
 std::shared_ptr<OpenDocument> copyForComparison(const OpenDocument& document);
-// Work for a thread of the pool, which has the copies to itself until this returns. `areClusters`: the two
-// messages are of different clusters.
+// How two messages are related, which decides the differences that are expected.
+enum class ComparedPair : std::uint8_t { OfOneCluster, OfTwoClusters, OriginalAndEdited };
+// Work for a thread of the pool, which has the copies to itself until this returns.
 ComparisonRows compareDocuments(const std::array<std::shared_ptr<OpenDocument>, 2>& copies, bool withEqual,
-                                const CancelToken& cancel, bool areClusters = false);
+                                const CancelToken& cancel, ComparedPair pair = ComparedPair::OfOneCluster);
 
 }  // namespace brokerscope

@@ -106,7 +106,7 @@ differenceCounter(const ReadingContext& context, const Collection& collection, c
     return [pairs = std::move(pairs)](const CancelToken& cancel) {
         DifferenceCounts counts;
         for (const auto& [file, copies] : pairs) {
-            counts[file] = compareDocuments(copies, false, cancel, true).differenceCount;
+            counts[file] = compareDocuments(copies, false, cancel, ComparedPair::OfTwoClusters).differenceCount;
         }
         return counts;
     };

@@ -114,7 +114,8 @@ void ResponseChanges::showOutcome(const Outcome& outcome) {
     };
     const auto edited = documentOf(outcome.edited);
     edited->hideAlso(placesOfSecrets(m_current.editors().straySecrets, *outcome.edited->bytes));
-    m_comparison->compare({tr("Original"), documentOf(outcome.original)}, {tr("Edited"), edited});
+    m_comparison->compare({tr("Original"), documentOf(outcome.original)},
+                          {.title = tr("Edited"), .document = edited, .isEditedCopy = true});
     if (!outcome.rule) {
         const QString reason =
             tr("No rule can make these changes: %1.").arg(QString::fromStdString(outcome.rule.error().text()));
