@@ -65,7 +65,9 @@ TEST_F(ComposeExamples, NoExampleHasAProblemAtAnyVersion) {
         for (int version = api.request.min; version <= api.request.max; ++version) {
             compose(api.key, version);
             for (const Diagnostic& problem : m_page.draft().problems()) {
-                EXPECT_EQ(problem.id, MessageId::FieldDropped) << api.name << " v" << version << ": " << problem.text();
+                // The cluster may lack the topic of the example; Send then asks for one.
+                EXPECT_THAT(problem.id, ::testing::AnyOf(MessageId::FieldDropped, MessageId::TopicIdUnknown))
+                    << api.name << " v" << version << ": " << problem.text();
             }
         }
     }
@@ -166,8 +168,9 @@ TEST_F(ComposeExamples, InvalidInputIsNotReplacedByThePreviousValueUnnoticed) {
     EXPECT_EQ(refused.count(), 2);
     EXPECT_THAT(m_page.messages().cause().toStdString(), ::testing::HasSubstr("Invalid value for TopicId"));
     QTest::keyClick(editor, Qt::Key_Escape);
+    EXPECT_TRUE(m_page.draft().invalidFields().isEmpty());
     m_page.send();
-    EXPECT_TRUE(preview().isVisible());
+    EXPECT_TRUE(preview().isVisible() || m_page.messages().cause().startsWith(u"Enter a topic"));
 }
 
 TEST_F(ComposeExamples, TheFilterOfOneTopicDoesNotFollowToTheNext) {

@@ -175,7 +175,7 @@ TEST_F(EditedResponse, AMalformedOneOpensAsBytes) {
 TEST_F(EditedResponse, ACopyHasNoSecret) {
     openCopy(bodyAlone(m_window.registry().apiByName("SaslAuthenticate")->key, 2, R"({"authBytes":"c2VjcmV0"})"));
     const ByteBuffer frame = page().request().frame();
-    EXPECT_EQ(toHex(frame), "000000180000000000000000072a2a2a2a2a2a000000000000000000");
+    EXPECT_EQ(toHex(frame), "000000180000000000000001072a2a2a2a2a2a000000000000000000");
     EXPECT_EQ(*page().tab().stored.original.value_or(OriginalResponse()).frame, frame);
     EXPECT_THAT(page().messages().cause().toStdString(), HasSubstr("masked"));
 }

@@ -46,7 +46,7 @@ public:
     const std::shared_ptr<const Exchange>& chosen() const { return m_chosen; }
     // For Compose, which hides nothing: without its secrets unless they are shown here. Null: none.
     std::shared_ptr<const Exchange> chosenAsShown() const;
-    Inspector& inspector() const;  // of the current side
+    Inspector& inspector() const;                                  // of the current side
     Inspector& responseInspector() const { return *m_inspector; }  // in a narrow window it shows requests too
     void clearBookmarkChanges();
     AssumedRequestBox& assumedRequest() const { return *m_assumedBox; }

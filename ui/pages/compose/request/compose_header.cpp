@@ -73,10 +73,8 @@ ComposeHeader::ComposeHeader(const SchemaRegistry& registry, QWidget* parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(Metrics::Spacing);
     layout->addWidget(m_title);
-    layout->addSpacing(Metrics::Spacing);
     layout->addWidget(m_slider, kSliderStretch);
     layout->addWidget(m_version);
-    layout->addSpacing(Metrics::Spacing);
     layout->addWidget(m_side);
     layout->addWidget(m_steps);
     layout->addStretch(1);

@@ -385,11 +385,12 @@ void ResponsePanel::showTitle() {
     if (*m_answered != m_inForm) {
         facts.append(tr("%1 v%2").arg(apiText(m_context.registry(), *m_exchange)).arg(m_answered->version));
     }
-    facts.append(brokerText(*m_exchange));
     if (const double latency = timingOf(m_exchange->times).totalMs; latency >= 0) {
         // The last chips give way where room is short.
-        facts.insert(m_position->parentWidget()->isHidden() ? 1 : 0, millisText(latency));
+        const bool isFirst = !isEarlier && !m_position->parentWidget()->isHidden();
+        facts.insert(isFirst ? 0 : facts.size(), millisText(latency));
     }
+    facts.append(brokerText(*m_exchange));
     facts.removeAll(QString());
     m_inspector->titleBar().setFacts(facts.join(QStringLiteral(" · ")));
 }

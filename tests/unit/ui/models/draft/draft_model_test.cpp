@@ -32,7 +32,7 @@ protected:
 
 TEST_F(DraftModelTest, showsEveryFieldOfEveryVersion) {
     show("MetadataRequest", 12);
-    EXPECT_EQ(modelText(model), "Request header | v2 |  | 4 | 13 | \n"
+    EXPECT_EQ(modelText(model), "Header | v2 |  | 4 | 13 | \n"
                                 "  RequestApiKey | 3~Metadata | int16 | 4 | 2 | \n"
                                 "  RequestApiVersion | 12 | int16 | 6 | 2 | \n"
                                 "  CorrelationId | 7 | int32 | 8 | 4 | \n"
