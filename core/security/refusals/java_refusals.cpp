@@ -230,6 +230,17 @@ private:
             add(jaas, "cannot log in with PLAIN through OAuthBearerLoginModule",
                 "Use org.apache.kafka.common.security.plain.PlainLoginModule.");
         }
+        // Only its own module registers a SCRAM or OAUTHBEARER client.
+        if (mechanism == nullptr || !entry.module.starts_with("org.apache.kafka.common.security.")) {
+            return;
+        }
+        for (const auto& [prefix, module] : {std::pair{"SCRAM-", "scram.ScramLoginModule"},
+                                             std::pair{"OAUTHBEARER", "oauthbearer.OAuthBearerLoginModule"}}) {
+            if (mechanism->value.starts_with(prefix) && !entry.module.ends_with(module)) {
+                add(jaas, "cannot use this login module with that sasl.mechanism",
+                    fmt::format("Use org.apache.kafka.common.security.{}.", module));
+            }
+        }
     }
 
     // `prefix` is that of the store's location, type and password.

@@ -71,6 +71,7 @@ TEST(ClientRefusals, ValuesAndKeysOfJava) {
                     {"client.id=C:\\users", "four hex digits"},
                     {"client.id=C:\\\\users\n# C:\\users", ""},
                     {"sasl.jaas.config=PlainLoginModule required;", "without its package"},
+                    {"sasl.mechanism=SCRAM-SHA-256", "this login module with that sasl.mechanism"},
                     {"sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required;", "service name"}});
     expectRefusals("\xef\xbb\xbf", {{javaLoginFile(), "security.protocol behind"}, {"#\n" + javaLoginFile(), ""}});
 }
