@@ -86,7 +86,10 @@ std::optional<ExchangeCause> causeOf(const SchemaRegistry& registry, const Suspe
     }
     const std::string label = causeLabel(fault, hints, message.side);
     if (text.empty()) {
-        text = label == "Wrong checksum" ? fault.text() : faultText(fault, *message.tree);
+        // The diagnostic's positions count from the start of the records.
+        text = fault.id == MessageId::CrcMismatch
+                   ? fmt::format("stored {}, computed {}", fault.arguments.at(0), fault.arguments.at(1))
+                   : faultText(fault, *message.tree);
     }
     return ExchangeCause{fmt::format("{}: {}", label, text), std::move(hints)};
 }

@@ -132,7 +132,9 @@ std::string reportHeadline(const SchemaRegistry& registry, const Exchange& excha
 
 std::string circumstanceItems(const Exchange& exchange) {
     std::string items = reportItem("Failure", exchange.failure ? exchange.failure->text() : "");
-    items += reportItem("Client", exchange.clientSoftware != nullptr ? *exchange.clientSoftware : "");
+    items += reportItem("Client ID", std::string(clientIdOf(exchange)));
+    items += reportItem("Software named on this connection",
+                        exchange.clientSoftware != nullptr ? *exchange.clientSoftware : "");
     items += reportItem("Time", exchange.times.wallMs > 0 ? utcTime(exchange.times.wallMs) : "");
     if (const double totalMs = timingOf(exchange.times).totalMs; totalMs >= 0) {
         items += reportItem("Latency", fmt::format("{:.1f} ms", totalMs));
@@ -158,7 +160,7 @@ std::string exchangeReport(const SchemaRegistry& registry, const Exchange& excha
 
     std::string text = reportHeadline(registry, read, infoWithCause(registry, read, trees, limits).text);
     text += reportItem("Note", exchange.annotation != nullptr ? exchange.annotation->note : "");
-    text += ofRequest.items + ofResponse.items + circumstanceItems(exchange);
+    text += ofRequest.items + ofResponse.items + circumstanceItems(masked.exchange);
     const ReportTree request =
         masked.isRequestMasked ? requestTree(registry, masked.exchange, {}, limits) : trees.request;
     const ReportTree response =

@@ -49,7 +49,7 @@ TEST(ExchangeReport, TextOfPeersStaysText) {
     exchange.clientSoftware = std::make_shared<const std::string>("```\n[x](y)");
     const std::string report = bugReportOf(exchange);
     EXPECT_THAT(report, HasSubstr(R"(- **Note:** a\\x0a\# b \<img\> http\://c www\.d.e)"));
-    EXPECT_THAT(report, HasSubstr(R"(- **Client:** \`\`\`\\x0a\[x\](y))"));
+    EXPECT_THAT(report, HasSubstr(R"(- **Software named on this connection:** \`\`\`\\x0a\[x\](y))"));
     const auto isFence = [](const std::string& line) { return line.starts_with("```"); };
     EXPECT_EQ(std::ranges::count_if(splitList(report, "\r\n"), isFence), 2) << report;
 }
