@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace brokerscope {
 namespace {
@@ -44,8 +45,14 @@ Result<std::string> ruleText(const std::string& api, const std::vector<DraftChan
     if (changes.size() > kMaxDraftChanges) {
         return failure(MessageId::Other, {fmt::format("it would have more than {} actions", kMaxDraftChanges)});
     }
+    std::vector<std::string> filter{"api:" + api};
     std::string actions;
     for (const DraftChange& change : changes) {
+        for (const std::string& test : change.tests) {
+            if (std::ranges::count(filter, test) == 0) {
+                filter.push_back(test);
+            }
+        }
         actions += actions.empty() ? "" : " and ";
         if (change.value.empty()) {
             actions += "remove response." + change.path;
@@ -58,11 +65,12 @@ Result<std::string> ruleText(const std::string& api, const std::vector<DraftChan
         }
         actions += fmt::format("set response.{}={}", change.path, change.value);
     }
-    if (actions.size() > kMaxChangeRuleBytes) {
-        return failure(MessageId::Other, {fmt::format("it would have {} bytes, and the limit is {}", actions.size(),
-                                                      kMaxChangeRuleBytes)});
+    std::string rule = fmt::format("{} => {} count=1", fmt::join(filter, " "), actions);
+    if (rule.size() > kMaxChangeRuleBytes) {
+        return failure(MessageId::Other,
+                       {fmt::format("it would have {} bytes, and the limit is {}", rule.size(), kMaxChangeRuleBytes)});
     }
-    return fmt::format("api:{} => {} count=1", api, actions);
+    return rule;
 }
 
 // Null: the rule is invalid, or one of its actions does not fit.
@@ -86,7 +94,8 @@ FrameBytes frameAfterRule(const SchemaRegistry& registry, const ValueTree& origi
 }  // namespace
 
 Result<std::string> ruleForChanges(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& original,
-                                   const std::shared_ptr<const ValueTree>& edited, const ValueDraft* body) {
+                                   const std::shared_ptr<const ValueTree>& edited, const ValueDraft* body,
+                                   const ClusterSnapshot* cluster) {
     if (*original->bytes == *edited->bytes) {
         return std::string();
     }
@@ -100,7 +109,7 @@ Result<std::string> ruleForChanges(const SchemaRegistry& registry, const std::sh
     if (api == nullptr || !before || (body == nullptr && !decoded)) {
         return failure(MessageId::Other, {"the bytes are not a response of a known API"});
     }
-    const auto changes = draftChanges(before->body, decoded ? decoded->body : *body, layout.version);
+    const auto changes = draftChanges(before->body, decoded ? decoded->body : *body, layout.version, cluster);
     auto text = changes.and_then([&](const auto& found) { return ruleText(api->name, found, bodyOf(edited)); });
     if (!text) {
         return text;

@@ -49,39 +49,56 @@ bool isSameScalar(const DraftValue& before, const DraftValue& after) {
         before);
 }
 
+// A value in the message before and after the changes.
+struct ChangedPath {
+    std::string now;
+    std::string before;  // removed elements still count
+    ElementTests elements;
+
+    ChangedPath member(std::string_view name) const {
+        return {pathBelow(now, name), pathBelow(before, name), elements};
+    }
+};
+
 // A field, or one of its elements.
 struct ChangedPlace {
     const StructSpec& structure;
     const FieldSpec& field;
-    std::string path;
+    ChangedPath path;
     bool isElement = false;
 
-    ChangedPlace element(std::size_t index) const {
-        return {structure, field, fmt::format("{}[{}]", path, index), true};
+    ChangedPlace element(std::size_t index, std::size_t indexBefore) const {
+        return {
+            structure,
+            field,
+            {fmt::format("{}[{}]", path.now, index), fmt::format("{}[{}]", path.before, indexBefore), path.elements},
+            true};
     }
     DraftValue untouched() const { return isElement ? blankElement(field) : defaultValue(field); }
 };
 
 class ChangeFinder {
 public:
-    explicit ChangeFinder(int version) : m_version(version) {}
+    ChangeFinder(int version, const ClusterSnapshot* cluster) : m_version(version), m_cluster(cluster) {}
 
-    void compareStructs(const DraftStruct& before, const DraftStruct& after, const std::string& path) {
+    void compareStructs(const DraftStruct& before, const DraftStruct& after, const ChangedPath& path) {
         for (const FieldSpec& field : after.spec->fields) {
             const FieldSpec* earlier = before.spec->find(field.jsonName);
             if (earlier != nullptr && field.versions.contains(m_version)) {
                 compare(before.fields[earlier->index], after.fields[field.index],
-                        {*after.spec, field, pathBelow(path, field.jsonName)});
+                        {*after.spec, field, path.member(field.jsonName)});
             }
         }
         DraftStruct added = makeStruct(*after.spec);
         std::ranges::copy_if(after.unknownTags, std::back_inserter(added.unknownTags),
                              [&before](const DraftTag& tag) { return !hasUnknownTag(before, tag); });
         if (!added.unknownTags.empty()) {
-            changes.push_back({pathBelow(path, "_unknownTags"), onlyMemberJson(std::move(added)), path});
+            changes.push_back(
+                {pathBelow(path.now, "_unknownTags"), onlyMemberJson(std::move(added)), path.now, path.elements.tests});
         }
         if (!after.overrides.empty() && overridesJson(before) != overridesJson(after)) {
-            changes.push_back({pathBelow(path, "_overrides"), overridesJson(after), path, true});
+            changes.push_back(
+                {pathBelow(path.now, "_overrides"), overridesJson(after), path.now, path.elements.tests, true});
         }
     }
 
@@ -113,12 +130,12 @@ private:
         }
         const bool isTag = !place.isElement && place.field.taggedVersions.contains(m_version);
         if (changes.size() > count && isTag && isDefault(place.field, after)) {
-            omittedTag = place.path;
+            omittedTag = place.path.now;
         }
     }
 
     bool isSame(const DraftValue& before, const DraftValue& after, const ChangedPlace& place) const {
-        ChangeFinder finder(m_version);
+        ChangeFinder finder(m_version, nullptr);
         finder.compare(before, after, place);
         return finder.changes.empty();
     }
@@ -131,7 +148,7 @@ private:
         for (const DraftValue& element : after) {
             const std::size_t last = before.size() - (after.size() - remaining.size());
             std::size_t same = next;
-            while (same <= last && next < last && !isSame(before[same], element, place.element(0))) {
+            while (same <= last && next < last && !isSame(before[same], element, place.element(0, 0))) {
                 ++same;
             }
             remaining.push_back(same <= last ? same : next);
@@ -140,11 +157,18 @@ private:
         return remaining;
     }
 
+    ChangedPlace identified(ChangedPlace place, const DraftValue& element) const {
+        if (const DraftStruct* structure = structIn(element)) {
+            place.path.elements.add(*structure, place.path.before, m_version, m_cluster);
+        }
+        return place;
+    }
+
     void compareArrays(const DraftValue& beforeArray, const DraftValue& afterArray, const ChangedPlace& place) {
         const std::span<const DraftValue> before = arrayIn(beforeArray)->elements;
         const std::span<const DraftValue> after = arrayIn(afterArray)->elements;
         if (after.empty() && !before.empty()) {
-            changes.push_back({place.path + "[]", {}, place.path});
+            changes.push_back({place.path.now + "[]", {}, place.path.now, place.path.elements.tests});
             return;
         }
         if (std::max(before.size(), after.size()) - std::min(before.size(), after.size()) >= kMaxDraftChanges) {
@@ -155,15 +179,17 @@ private:
             remainingElements(before, after.first(std::min(before.size(), after.size())), place);
         for (std::size_t index = before.size(); index-- > 0;) {
             if (!std::ranges::binary_search(remaining, index)) {
-                changes.push_back({place.element(index).path, {}, place.path});
+                const ChangedPath removed = identified(place.element(index, index), before[index]).path;
+                changes.push_back({removed.now, {}, place.path.now, removed.elements.tests});
             }
         }
         for (std::size_t index = 0; index < after.size(); ++index) {
-            if (index < remaining.size()) {
-                compare(before[remaining[index]], after[index], place.element(index));
-            } else {
-                set(after[index], place.element(index));
+            if (index >= remaining.size()) {
+                set(after[index], place.element(index, index));
+                continue;
             }
+            const DraftValue& earlier = before[remaining[index]];
+            compare(earlier, after[index], identified(place.element(index, remaining[index]), earlier));
         }
     }
 
@@ -173,7 +199,7 @@ private:
             number != nullptr && place.field.meaning != nullptr && place.field.meaning->isErrorCode;
         if (const ErrorCodeInfo* error =
                 isErrorCode ? SchemaRegistry::embedded().errorCode(static_cast<int>(*number)) : nullptr) {
-            changes.push_back({place.path, error->name, place.path});
+            changes.push_back({place.path.now, error->name, place.path.now, place.path.elements.tests});
             return;
         }
         DraftStruct only = makeStruct(place.structure);
@@ -181,19 +207,21 @@ private:
             std::holds_alternative<std::monostate>(value) ? place.untouched() : cloneValue(value);
         std::string json = onlyMemberJson(std::move(only));
         const bool mayMalform = json.find(R"("_overrides":)") != std::string::npos;
-        changes.push_back({place.path, std::move(json), place.path, mayMalform});
+        changes.push_back({place.path.now, std::move(json), place.path.now, place.path.elements.tests, mayMalform});
     }
 
     int m_version;
+    const ClusterSnapshot* m_cluster;
 };
 
 }  // namespace
 
-Result<std::vector<DraftChange>> draftChanges(const ValueDraft& before, const ValueDraft& after, int version) {
+Result<std::vector<DraftChange>> draftChanges(const ValueDraft& before, const ValueDraft& after, int version,
+                                              const ClusterSnapshot* cluster) {
     if (!keepsUnknownTags(before.root, after.root)) {
         return failure(MessageId::Other, {"a rule can add unknown tags to the body, but not change or remove them"});
     }
-    ChangeFinder finder(version);
+    ChangeFinder finder(version, cluster);
     finder.compareStructs(before.root, after.root, {});
     if (!finder.omittedTag.empty()) {
         return failure(MessageId::Other,
@@ -203,7 +231,7 @@ Result<std::vector<DraftChange>> draftChanges(const ValueDraft& before, const Va
     }
     std::ranges::stable_sort(finder.changes, {}, &DraftChange::mayMalform);
     if (!after.trailing.empty()) {
-        finder.changes.push_back({"_trailing", fmt::format(R"("{}")", toHex(after.trailing)), {}, true});
+        finder.changes.push_back({"_trailing", fmt::format(R"("{}")", toHex(after.trailing)), {}, {}, true});
     }
     return std::move(finder.changes);
 }

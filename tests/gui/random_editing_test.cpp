@@ -421,11 +421,11 @@ TEST_P(RandomFieldEditing, TheFormTheJsonTheBytesAndTheRuleHaveWhatWasTyped) {
     if (m_message.isResponse) {
         ResponseChanges& changes = page().responseEditing().changes();
         ASSERT_TRUE(waitUntil([&] { return changes.isCurrent(); }));
-        EXPECT_EQ(changes.shownRule().count(QStringLiteral("set ")), std::ssize(m_values))
-            << changes.shownRule().toStdString();
+        const std::string rule = changes.shownRule().toStdString();
         for (const auto& [path, value] : m_values) {
-            EXPECT_THAT(changes.shownRule().toStdString(),
-                        ::testing::HasSubstr(fmt::format("set response.{}={} ", path, value)));
+            const bool isTopic = path == "responses[0].name";  // it is the filter
+            EXPECT_THAT(rule, ::testing::HasSubstr(isTopic ? fmt::format("response.{}:{} ", path, value)
+                                                           : fmt::format("set response.{}={} ", path, value)));
         }
     }
 }

@@ -107,6 +107,26 @@ TEST_F(EditedResponse, TheSwitchLosesNeitherSide) {
     EXPECT_EQ(entered("throttleTimeMs"), "2000");
 }
 
+TEST_F(EditedResponse, TheTopicOfAnExampleSelectsResponses) {
+    open("Produce", 9);
+    switchTo(true);
+    typeIntoField("responses[0].partitionResponses[0].errorCode", QStringLiteral("6"));
+    const std::string action =
+        "=> set response.responses[0].partitionResponses[0].errorCode=NOT_LEADER_OR_FOLLOWER count=1";
+    EXPECT_EQ(shownRule(), "api:Produce " + action);
+    page().header().proxyButton().click();
+    ASSERT_TRUE(waitUntil([&] { return m_window.page() == Page::Traffic; }));
+    m_window.showPage(Page::Compose);
+    typeIntoField("responses[0].name", QStringLiteral("not-created"));
+    const std::string rule =
+        R"(api:Produce response.responses[0].name:"not-created" response.responses[0].partitionResponses[0].index:0 )" +
+        action;
+    EXPECT_EQ(shownRule(), rule);
+    page().header().proxyButton().click();
+    EXPECT_TRUE(
+        waitUntil([&] { return m_window.proxy().rules().texts() == QStringList{QString::fromStdString(rule)}; }));
+}
+
 TEST_F(EditedResponse, IsNeverSent) {
     open("Heartbeat", 4);
     switchTo(true);

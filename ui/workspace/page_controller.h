@@ -36,7 +36,8 @@ struct PageContext {
                        std::optional<Partitioner> partitioner)>
         produce = {};
     std::function<void(std::shared_ptr<const ValueTree> response)> editResponse = {};  // set by Compose: a copy
-    std::function<void(const QString& rule)> useRule = {};  // set by Traffic: turns a fault rule on, and shows it
+    // Set by Traffic. Turns a fault rule on in the place of another, if there is one, and shows it.
+    std::function<void(const QString& rule, const QString& replaced)> useRule = {};
     // Set by Compose. Saves the requests of the current source's exchanges, which are in time order.
     std::function<void(std::vector<std::shared_ptr<const Exchange>> exchanges)> saveToCollection = {};
 };

@@ -76,8 +76,8 @@ std::string lineOfTab(const StoredTab& tab) {
                                 tab.link->checksum, tab.link->isEdited);
     }
     if (tab.original) {
-        optional += fmt::format(R"("original":{{"version":{},"base64":"{}"}},)", tab.original->version,
-                                toBase64(*tab.original->frame));
+        optional += fmt::format(R"("original":{{"version":{},"example":{},"base64":"{}"}},)", tab.original->version,
+                                tab.original->isExample, toBase64(*tab.original->frame));
     }
     if (tab.step > 0) {
         optional += fmt::format(R"("step":{},"hidden":{},)", tab.step, tab.isHiddenStep);
@@ -125,7 +125,7 @@ Result<StoredTab> tabOfLine(const CommentedJson& line, const SchemaRegistry& reg
         if (tab.request->body->spec->type == MessageType::Response) {
             tab.original = {
                 std::make_shared<const ByteBuffer>(fromBase64(text("original.base64")).value_or(ByteBuffer())),
-                static_cast<int>(tabNumber(line, "original.version"))};
+                static_cast<int>(tabNumber(line, "original.version")), flag("original.example")};
         }
         tab.alsoSendTo = text("alsoSendTo");
         if (const std::string_view chosen = line.textOf(line.nearestPart("versionChosen"));

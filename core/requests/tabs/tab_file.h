@@ -15,7 +15,7 @@ namespace brokerscope {
 // A tab may also have "expect":["response.errorCode == NONE"], "inputs":[{"path":…,"text":…,"reason":…,"format":0}] and
 // "omitted":true; "file":{"path":…,"checksum":…,"edited":false} if it belongs to a request file; and "step":1 with
 // "hidden":true or false if it is one of several steps that share a tab. Those follow each other, numbered from 1.
-// The tab of a response has "original":{"version":12,"base64":"AAAA…"}.
+// The tab of a response has "original":{"version":12,"example":false,"base64":"AAAA…"}.
 // "lastResponse":{"sentMs":…,"exchange":…,"broker":…} refers to an exchange of the history.
 // "alsoSendTo" is the id of the profile that gets the request too. "versionChosen" is false if its version follows the
 // two clusters, and true if the user has set it.
@@ -42,6 +42,8 @@ struct StoredLink {
 struct OriginalResponse {
     std::shared_ptr<const ByteBuffer> frame;  // with its secrets masked
     int version = -1;
+    bool isExample =
+        false;  // no broker sent it, so the names that are entered select responses instead of changing them
 };
 
 // An exchange that a tab has sent. The three values identify it in the history.

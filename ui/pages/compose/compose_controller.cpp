@@ -94,7 +94,7 @@ void ComposeController::addResponseEditing() {
     };
     addEditCopyAction(m_page->response().inspector(), context(), false);
     connect(&m_page->responseEditing(), &ResponseEditing::ruleMade, this,
-            [this](const QString& rule) { context().useRule(rule); });
+            [this](const QString& rule, const QString& previous) { context().useRule(rule, previous); });
 }
 
 void ComposeController::followSession() {

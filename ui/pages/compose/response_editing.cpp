@@ -1,5 +1,6 @@
 #include "ui/pages/compose/response_editing.h"
 
+#include "core/codec/decoder.h"
 #include "ui/pages/compose/compose_panes.h"
 #include "ui/pages/compose/request/compose_header.h"
 #include "ui/pages/compose/request/input_guard.h"
@@ -27,7 +28,8 @@ ResponseEditing::ResponseEditing(CurrentTab& current, const Parts& parts, QObjec
             m_changes->requestRule();
         }
     });
-    connect(m_changes, &ResponseChanges::ruleMade, this, &ResponseEditing::ruleMade);
+    connect(m_changes, &ResponseChanges::ruleMade, this,
+            [this](const QString& rule) { Q_EMIT ruleMade(rule, std::exchange(m_current->usedRule, rule)); });
     connect(m_changes, &ResponseChanges::ruleRefused, this,
             [this](const QString& reason) { m_parts.messages.showMessage(StatusKind::Warning, reason); });
 }
@@ -74,8 +76,9 @@ void ResponseEditing::showResponse() {
         open([tree](const ReadingContext& context) { return copyOfResponse(context, tree); }, request);
         return;
     }
-    open([apiKey = request->apiKey, version = request->version, form = m_current.draft().preview()](
-             const ReadingContext& context) { return exampleResponse(context, apiKey, version, form); },
+    open([apiKey = request->apiKey, version = request->version, form = m_current.draft().preview(),
+          keepsNames = !m_current.isUntouched()](
+             const ReadingContext& context) { return exampleResponse(context, apiKey, version, form, keepsNames); },
          request);
 }
 
@@ -96,21 +99,24 @@ void ResponseEditing::showApi(int apiKey, int version) {
                                 ValueDraft::fromDefaults(*m_current.context().registry().spec("RequestHeader")),
                                 m_current.example(apiKey, version), version);
     open([=, form = request.preview()](const ReadingContext& context) {
-        return exampleResponse(context, apiKey, version, form);
+        return exampleResponse(context, apiKey, version, form, false);
     });
 }
 
 void ResponseEditing::resetToOriginal() {
-    const auto original = originalAtVersion(m_current.context(), m_current->apiKey, *m_current->stored.original,
-                                            m_current->stored.original->version, nullptr);
+    const OriginalResponse began = m_current->stored.original.value_or(OriginalResponse());
+    const auto original =
+        decodeResponseFrame(m_current.context().registry(), m_current->apiKey, began.version, began.frame, {{}, true});
     const auto copy =
         isResponseTree(original) ? copyOfResponse(m_current.context(), original) : failure(MessageId::Other);
     if (!copy) {
         return;
     }
-    const ComposedRequest& message = *copy->message;
+    ComposedRequest message = copy->message->clone();
     m_parts.editor.dropBytes();
-    m_current.draft().adopt(message.header->clone(), message.body->clone(), message.version);
+    if (message.header && message.body) {
+        m_current.draft().adopt(std::move(*message.header), std::move(*message.body), message.version);
+    }
     if (message.raw) {
         m_parts.editor.openFrame(*message.raw);
     }

@@ -37,7 +37,7 @@ public:
     ResponseChanges& changes() const { return *m_changes; }
 
 Q_SIGNALS:
-    void ruleMade(const QString& rule);
+    void ruleMade(const QString& rule, const QString& previous);  // of the same tab
 
 private:
     using MakeCopy = std::function<Result<ResponseCopy>(const ReadingContext& context)>;

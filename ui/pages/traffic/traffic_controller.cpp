@@ -197,10 +197,10 @@ void TrafficController::addActions() {
 
 void TrafficController::addLinks() {
     addEditCopyAction(m_page->exchange().responseInspector(), context());
-    context().useRule = [this](const QString& rule) {
+    context().useRule = [this](const QString& rule, const QString& replaced) {
         showProxy();
         m_proxy->showRules();
-        m_proxy->rules().enableFirst(rule);
+        m_proxy->rules().enableFirst(rule, replaced);
     };
     connect(m_page, &TrafficPage::ruleWanted, this, [this](const QString& rule) {
         showProxy();

@@ -1,8 +1,10 @@
 #include "core/proxy/change_rule.h"
 
+#include "core/capture/exchange_fields.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/exchange/frame_fault.h"
+#include "core/proxy/fault_rule.h"
 #include "core/records/writing/record_json.h"
 #include "core/schema/definitions/api_keys.h"
 
@@ -41,7 +43,22 @@ protected:
 
     std::string rule(const std::string& before, const std::string& after) const {
         const ValueDraft edited = draft(after);
-        return textOf(ruleForChanges(m_registry, decoded(*frame(draft(before))->bytes), frame(edited), &edited));
+        return textOf(
+            ruleForChanges(m_registry, decoded(*frame(draft(before))->bytes), frame(edited), &edited, &m_cluster));
+    }
+
+    std::string actions(const std::string& before, const std::string& after) const {
+        const std::string text = rule(before, after);
+        return text.substr(text.find(" => ") + 1);
+    }
+
+    bool matches(const std::string& text, const std::string& body) const {
+        CapturedExchange seen;
+        seen.exchange.apiKey = static_cast<std::int16_t>(m_apiKey);
+        seen.exchange.apiVersion = static_cast<std::int16_t>(m_version);
+        seen.exchange.response = frame(draft(body))->bytes;
+        const auto rules = parseFaultRules(text, m_registry);
+        return rules.value().front().filters.front().matches(ExchangeFields(m_registry, seen, {}, {}));
     }
 
     void select(int apiKey, int version) {
@@ -58,6 +75,7 @@ protected:
     }
 
     const SchemaRegistry& m_registry = SchemaRegistry::embedded();
+    ClusterSnapshot m_cluster;
     int m_apiKey = api_key::kApiVersions;
     int m_version = 3;
 };
@@ -65,13 +83,43 @@ protected:
 TEST_F(ChangeRule, SetsEachChangedValueForTheNextResponse) {
     select(api_key::kProduce, 9);
     const char* const body = R"({{"responses":[{{"name":"a","partitionResponses":[{{"index":0}},{{{}}}]}}]{}}})";
-    EXPECT_EQ(rule(fmt::format(fmt::runtime(body), "", ""),
-                   fmt::format(fmt::runtime(body), R"("errorCode":6,"errorMessage":"a => \"b\" and #c\n")",
-                               R"(,"throttleTimeMs":5)")),
-              "api:Produce => set response.responses[0].partitionResponses[1].errorCode=NOT_LEADER_OR_FOLLOWER and "
+    EXPECT_EQ(actions(fmt::format(fmt::runtime(body), "", ""),
+                      fmt::format(fmt::runtime(body), R"("errorCode":6,"errorMessage":"a => \"b\" and #c\n")",
+                                  R"(,"throttleTimeMs":5)")),
+              "=> set response.responses[0].partitionResponses[1].errorCode=NOT_LEADER_OR_FOLLOWER and "
               R"(set response.responses[0].partitionResponses[1].errorMessage="a => \"b\" and #c\n" and )"
               "set response.throttleTimeMs=5 count=1");
     EXPECT_EQ(rule("{}", R"({"throttleTimeMs":0})"), "");
+}
+
+TEST_F(ChangeRule, MatchesOnlyTheEditedPartitionByTheTopicsNameOrId) {
+    TopicInfo& orders = m_cluster.topics.emplace_back();
+    orders.name = "orders";
+    orders.id = Uuid::fromString("gGqr7cyrRnOjpE0IkRa2gg").value_or(Uuid());
+    const auto body = [](std::string_view topic, int partition, int errorCode = 0) {
+        return fmt::format(R"({{"responses":[{{{},"partitionResponses":[{{"index":{},"errorCode":{}}}]}}]}})", topic,
+                           partition, errorCode);
+    };
+    const std::string byName = R"("name":"orders")";
+    const std::string byId = R"("topicId":"gGqr7cyrRnOjpE0IkRa2gg")";
+    select(api_key::kProduce, 13);
+    const std::string text = rule(body(byId, 0), body(byId, 0, 6));
+    const std::string forAny = rule(body(R"("name":"")", 0), body(R"("name":"")", 0, 6));
+    EXPECT_TRUE(matches(text, body(byId, 0))) << text;
+    EXPECT_FALSE(matches(text, body(R"("topicId":"AGqr7cyrRnOjpE0IkRa2gg")", 0)));
+    select(api_key::kProduce, 7);
+    EXPECT_EQ(rule(body(byName, 0), body(byName, 0, 6)), text);
+    EXPECT_TRUE(matches(text, body(byName, 0)));
+    EXPECT_FALSE(matches(text, body(byName, 1)));
+    EXPECT_FALSE(matches(text, body(R"("name":"payments")", 0)));
+    EXPECT_TRUE(matches(forAny, body(byName, 1))) << forAny;
+}
+
+TEST_F(ChangeRule, AsksForARemovedElementAtItsOldPosition) {
+    const std::string text = rule(apiKeys({0, 1, 2, 3}), apiKeys({1, 2, 9}));
+    EXPECT_THAT(text, StartsWith("api:ApiVersions response.apiKeys[0].apiKey:0 response.apiKeys[3].apiKey:3 =>"));
+    EXPECT_TRUE(matches(text, apiKeys({0, 1, 2, 3})));
+    EXPECT_FALSE(matches(text, apiKeys({1, 2, 3, 4})));
 }
 
 TEST_F(ChangeRule, KeepsNullApartFromItsName) {
@@ -86,13 +134,12 @@ TEST_F(ChangeRule, KeepsNullApartFromItsName) {
 }
 
 TEST_F(ChangeRule, RemovesAndAppendsElements) {
-    EXPECT_EQ(rule(apiKeys({0, 1, 2, 3}), apiKeys({0, 2})),
-              "api:ApiVersions => remove response.apiKeys[3] and remove response.apiKeys[1] count=1");
-    EXPECT_EQ(rule(apiKeys({0, 1, 2, 3}), apiKeys({1, 2, 9})),
-              "api:ApiVersions => remove response.apiKeys[0] and set response.apiKeys[2].apiKey=9 count=1");
-    EXPECT_EQ(rule(apiKeys({0}), apiKeys({0, 7})),
-              R"(api:ApiVersions => set response.apiKeys[1]={"apiKey":7} count=1)");
-    EXPECT_EQ(rule(apiKeys({0, 1}), apiKeys({})), "api:ApiVersions => remove response.apiKeys[] count=1");
+    EXPECT_EQ(actions(apiKeys({0, 1, 2, 3}), apiKeys({0, 2})),
+              "=> remove response.apiKeys[3] and remove response.apiKeys[1] count=1");
+    EXPECT_EQ(actions(apiKeys({0, 1, 2, 3}), apiKeys({1, 2, 9})),
+              "=> remove response.apiKeys[0] and set response.apiKeys[2].apiKey=9 count=1");
+    EXPECT_EQ(actions(apiKeys({0}), apiKeys({0, 7})), R"(=> set response.apiKeys[1]={"apiKey":7} count=1)");
+    EXPECT_EQ(actions(apiKeys({0, 1}), apiKeys({})), "=> remove response.apiKeys[] count=1");
 }
 
 TEST_F(ChangeRule, WritesRecordsAsAList) {
@@ -107,8 +154,8 @@ TEST_F(ChangeRule, WritesRecordsAsAList) {
 
 TEST_F(ChangeRule, PutsOneMalformationLast) {
     EXPECT_EQ(
-        rule(apiKeys({0}), R"({"apiKeys":[{"apiKey":1}],"throttleTimeMs":2,"_overrides":{"apiKeys":{"count":5}}})"),
-        "api:ApiVersions => set response.apiKeys[0].apiKey=1 and set response.throttleTimeMs=2 and "
+        actions(apiKeys({0}), R"({"apiKeys":[{"apiKey":1}],"throttleTimeMs":2,"_overrides":{"apiKeys":{"count":5}}})"),
+        "=> set response.apiKeys[0].apiKey=1 and set response.throttleTimeMs=2 and "
         R"(set response._overrides={"apiKeys":{"count":5}} count=1)");
     EXPECT_EQ(rule("{}", R"({"_unknownTags":[{"tag":9,"hex":"01"}]})"),
               R"(api:ApiVersions => set response._unknownTags=[{"tag":9,"hex":"01"}] count=1)");

@@ -40,8 +40,8 @@ ResponseChanges::ResponseChanges(CurrentTab& current, QWidget* parent)
     m_rule->setReadOnly(true);
     m_rule->setTabChangesFocus(true);
     m_rule->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_rule->setPlaceholderText(tr("Use in the proxy makes your changes to the next response that a client gets."));
-    m_rule->setToolTip(tr("The rule finds the elements of arrays by their position"));
+    m_rule->setPlaceholderText(tr("Edit a field to create a rule for the proxy."));
+    m_rule->setToolTip(tr("The filter waits for a response that has the edited elements at the same positions"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(Metrics::Spacing / 2);
@@ -82,18 +82,19 @@ void ResponseChanges::start() {
     m_delay.stop();
     const DraftModel& draft = m_current.draft();
     const auto edited = m_current.tree();
-    if (edited == nullptr) {
+    const std::optional<OriginalResponse>& began = m_current->stored.original;
+    if (edited == nullptr || !began) {
         return;
     }
-    const auto body =
-        m_current.isEditingBytes() ? nullptr : std::make_shared<const ValueDraft>(draft.writtenBody().clone());
     m_work.start(
         this,
-        [context = m_current.context().frozen(), apiKey = m_current->apiKey, stored = *m_current->stored.original,
-         version = draft.version(), cluster = m_current.cluster().snapshot, edited,
-         body](const CancelToken& /*cancel*/) {
-            const auto original = originalAtVersion(context, apiKey, stored, version, cluster.get());
-            return Outcome{original, edited, ruleForChanges(context.registry(), original, edited, body.get())};
+        [context = m_current.context().frozen(), stored = *began, version = draft.version(),
+         cluster = m_current.cluster().snapshot, edited, isInForm = !m_current.isEditingBytes(),
+         body = std::make_shared<const ValueDraft>(draft.writtenBody().clone())](const CancelToken& /*cancel*/) {
+            const auto original = baselineOf(context, stored, *body, version, cluster.get());
+            return Outcome{
+                original, edited,
+                ruleForChanges(context.registry(), original, edited, isInForm ? body.get() : nullptr, cluster.get())};
         },
         [this](const Outcome& outcome) { showOutcome(outcome); });
 }
@@ -108,7 +109,12 @@ void ResponseChanges::showOutcome(const Outcome& outcome) {
         return;
     }
     const auto documentOf = [this](const std::shared_ptr<const ValueTree>& tree) {
-        auto document = std::make_shared<OpenDocument>(tree, m_current.context().document());
+        DocumentContext context = m_current.context().document();
+        context.topicName = [cluster = m_current.cluster().snapshot](const Uuid& id) {
+            const TopicInfo* topic = cluster != nullptr ? cluster->topic(id) : nullptr;
+            return topic != nullptr ? std::optional(topic->name) : std::nullopt;
+        };
+        auto document = std::make_shared<OpenDocument>(tree, std::move(context));
         document->showSecrets(m_current.draft().showsSecrets());
         return document;
     };

@@ -4,6 +4,7 @@
 #include "core/codec/frame_size.h"
 #include "core/exchange/brokers/named_topic_ids.h"
 #include "core/exchange/recording/recording_masking.h"
+#include "core/proxy/element_keys.h"
 #include "core/proxy/error_response.h"
 #include "ui/models/base/field_texts.h"
 #include "ui/models/draft/draft_document.h"
@@ -97,24 +98,32 @@ Result<ResponseCopy> copyOfResponse(const ReadingContext& context, const std::sh
 }
 
 Result<ResponseCopy> exampleResponse(const ReadingContext& context, int apiKey, int version,
-                                     const std::shared_ptr<const ValueTree>& request) {
+                                     const std::shared_ptr<const ValueTree>& request, bool keepsNames) {
     constexpr std::int16_t kNoError = 0;
-    return blankResponse(context.registry(), apiKey, version).map([&](ComposedRequest blank) {
-        FrameBytes frame =
-            request ? errorResponse(context.registry(), kResponsesWithPreviews, *request, kNoError) : nullptr;
-        if (frame == nullptr) {
-            frame = frameOfDrafts(context.registry(), blank.clone());
+    const SchemaRegistry& registry = context.registry();
+    return blankResponse(registry, apiKey, version).map([&](ComposedRequest blank) {
+        FrameBytes frame = request ? errorResponse(registry, kResponsesWithPreviews, *request, kNoError) : nullptr;
+        if (frame != nullptr && !keepsNames) {
+            frame = editFrame(*decodeResponseFrame(registry, apiKey, version, frame, kResponsesWithPreviews),
+                              [](DraftStruct& body) {
+                                  clearElementNames(body);
+                                  return true;
+                              });
         }
-        return copyOfFrame(context, std::move(blank), std::move(frame));
+        if (frame == nullptr) {
+            frame = frameOfDrafts(registry, blank.clone());
+        }
+        ResponseCopy copy = copyOfFrame(context, std::move(blank), std::move(frame));
+        copy.original.isExample = true;
+        return copy;
     });
 }
 
-std::shared_ptr<const ValueTree> originalAtVersion(const ReadingContext& context, int apiKey,
-                                                   const OriginalResponse& original, int version,
-                                                   const ClusterSnapshot* cluster) {
-    auto tree = decodeResponseFrame(context.registry(), apiKey, original.version, original.frame,
-                                    kResponsesWithPreviews, context.limits());
-    auto draft = version != original.version ? exactDraftOf(tree) : std::nullopt;
+std::shared_ptr<const ValueTree> baselineOf(const ReadingContext& context, const OriginalResponse& original,
+                                            const ValueDraft& body, int version, const ClusterSnapshot* cluster) {
+    auto tree = decodeResponseFrame(context.registry(), body.spec->apiKey.value_or(-1), original.version,
+                                    original.frame, kResponsesWithPreviews, context.limits());
+    auto draft = version != original.version || original.isExample ? exactDraftOf(tree) : std::nullopt;
     if (!draft) {
         return tree;
     }
@@ -125,6 +134,9 @@ std::shared_ptr<const ValueTree> originalAtVersion(const ReadingContext& context
     }
     document.setVersion(version);
     resolveTopicNames(document.expandedBody().root, version, cluster);
+    if (original.isExample) {
+        copyElementKeys(document.expandedBody().root, body.root);
+    }
     document.changed();
     return document.preview() != nullptr ? document.preview() : tree;
 }

@@ -20,13 +20,14 @@ inline constexpr std::size_t kMaxResponseCopyBytes = std::size_t{16} * 1024 * 10
 // Of a frame, with or without its size prefix, or of a body alone. Secrets are masked, because tabs are stored. Errors:
 // Other, if it is too large; those of SchemaRegistry::response().
 Result<ResponseCopy> copyOfResponse(const ReadingContext& context, const std::shared_ptr<const ValueTree>& response);
-// A response without errors that lists the topics, partitions or groups of `request`, which may be null.
+// A response without errors that lists the topics, partitions or groups of `request`, which may be null. They keep
+// their names only if the user has entered them.
 Result<ResponseCopy> exampleResponse(const ReadingContext& context, int apiKey, int version,
-                                     const std::shared_ptr<const ValueTree>& request);
+                                     const std::shared_ptr<const ValueTree>& request, bool keepsNames);
 
-// The original as a form gives it at `version`, so that a change of version is no edit. `cluster` may be null.
-std::shared_ptr<const ValueTree> originalAtVersion(const ReadingContext& context, int apiKey,
-                                                   const OriginalResponse& original, int version,
-                                                   const ClusterSnapshot* cluster);
+// What the form's body is compared with: the original as a form gives it at `version`, so that a change of version is
+// no edit. An example also gets the body's topics, partitions and other keys. `cluster` may be null.
+std::shared_ptr<const ValueTree> baselineOf(const ReadingContext& context, const OriginalResponse& original,
+                                            const ValueDraft& body, int version, const ClusterSnapshot* cluster);
 
 }  // namespace brokerscope

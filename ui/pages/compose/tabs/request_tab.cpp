@@ -40,6 +40,12 @@ std::optional<StoredExchange> RequestTab::lastResponse() const {
     return StoredExchange{exchange.times.wallMs, static_cast<std::uint64_t>(exchange.id), exchange.broker.toString()};
 }
 
+const TabResponse* RequestTab::counterpartOf(const TabResponse& response) const {
+    const auto found = std::ranges::find(responses, response.counterpart,
+                                         [](const TabResponse& other) { return other.result.exchange; });
+    return found != responses.end() ? &*found : nullptr;
+}
+
 EntityNames RequestTab::responseNames(EntityNames ofCluster) const {
     if (shownResponse) {
         ofCluster.topicById.insert(responses[*shownResponse].storedNames.topicById);

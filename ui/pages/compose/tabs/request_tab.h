@@ -68,6 +68,7 @@ struct RequestTab {
     QList<SharedTab> otherSteps;
     int stepNumber = 0;
     std::weak_ptr<RequestTab> otherSide;  // the request of a response, or the reverse
+    QString usedRule;                     // that its response last gave to the proxy
     Endpoint shownAtCluster;              // that was connected when the tab was last shown
 
     QFuture<Result<SendResult>> sending;
@@ -101,6 +102,7 @@ struct RequestTab {
     TabResponse* response() { return shownResponse ? &responses[*shownResponse] : nullptr; }
     std::optional<StoredExchange> lastResponse() const;      // that the history may have
     EntityNames responseNames(EntityNames ofCluster) const;  // with those that the shown response was stored with
+    const TabResponse* counterpartOf(const TabResponse& response) const;  // of the other cluster; null: none is held
     SharedConversation conversation() const { return step ? step->conversation : nullptr; }
 };
 

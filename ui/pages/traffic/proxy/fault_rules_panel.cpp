@@ -145,7 +145,8 @@ void FaultRulesPanel::addRule(const QString& text) {
     insertRule(m_model.rowCount(), text);
 }
 
-void FaultRulesPanel::enableFirst(const QString& text) {
+void FaultRulesPanel::enableFirst(const QString& text, const QString& replaced) {
+    m_model.removeRow(static_cast<int>(texts().indexOf(replaced)));
     m_model.removeRow(static_cast<int>(texts().indexOf(text)));
     insertRule(0, text);
     m_model.item(0)->setCheckState(Qt::Checked);

@@ -26,7 +26,8 @@ public:
     QComboBox& target() const { return *m_target; }
     void addPreset(const FaultPreset& preset);
     void addRule(const QString& text);
-    void enableFirst(const QString& text);  // before all others; an equal rule is replaced, and so counts from 0
+    // Before all others. An equal rule is replaced too, and so counts from 0.
+    void enableFirst(const QString& text, const QString& replaced);
     void editNewRule(const QString& text);
     void loadFile(const QString& path);
 

@@ -199,6 +199,17 @@ void ProxyBar::showNotices(const ProxyStatus& before) {
                m_messages->cause().toStdString() == before.outage) {
         m_messages->clear();
     }
+    // A rule that had not fitted an earlier message has now applied, or is gone.
+    const QString notice = m_messages->cause();
+    const std::vector<FaultRule>& rules = m_rules->enabledRules();
+    bool isOfWaitingRule = false;
+    for (std::size_t i = 0; i < rules.size(); ++i) {
+        const bool isUsedUp = i < m_status.usedUpRules.size() && m_status.usedUpRules[i];
+        isOfWaitingRule = isOfWaitingRule || (!isUsedUp && notice.contains(QString::fromStdString(rules[i].text)));
+    }
+    if (notice.startsWith(u"a rule matched") && !isOfWaitingRule) {
+        m_messages->clear();
+    }
 }
 
 std::size_t ProxyBar::activeRuleCount() const {
