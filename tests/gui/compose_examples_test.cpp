@@ -6,6 +6,7 @@
 #include "ui/forms/draft_form.h"
 #include "ui/inspector/inspector.h"
 #include "ui/pages/compose/compose_page.h"
+#include "ui/pages/compose/request/input_guard.h"
 #include "ui/pages/compose/request/request_pane.h"
 #include "ui/pages/compose/response/response_panel.h"
 #include "ui/pages/topics/topic_picker.h"
@@ -169,8 +170,7 @@ TEST_F(ComposeExamples, InvalidInputIsNotReplacedByThePreviousValueUnnoticed) {
     EXPECT_THAT(m_page.messages().cause().toStdString(), ::testing::HasSubstr("Invalid value for TopicId"));
     QTest::keyClick(editor, Qt::Key_Escape);
     EXPECT_TRUE(m_page.draft().invalidFields().isEmpty());
-    m_page.send();
-    EXPECT_TRUE(preview().isVisible() || m_page.messages().cause().startsWith(u"Enter a topic"));
+    EXPECT_EQ(m_page.inputGuard().problem(), QString());
 }
 
 TEST_F(ComposeExamples, TheFilterOfOneTopicDoesNotFollowToTheNext) {

@@ -211,13 +211,13 @@ void ComparisonView::markCurrentRow() {
     for (std::size_t side = 0; side < m_bytes.size(); ++side) {
         m_bytes[side]->mark(m_model->bytesOf(current, side));
     }
-    ByteSpan span = m_bytes[1]->marked();
+    ByteSpan span = m_bytes.at(m_reportedSide)->marked();
     while (span.buffer != BufferId::Main) {
-        const DocumentPart* part = m_model->rows()->documents[1]->wholeOf(span.buffer);
+        const DocumentPart* part = m_model->rows()->documents.at(m_reportedSide)->wholeOf(span.buffer);
         span = Document::span(*part->parent, part->owner);
     }
     if (current.isValid()) {
-        Q_EMIT rightBytesSelected(span);
+        Q_EMIT bytesSelected(span);
     }
 }
 

@@ -56,12 +56,13 @@ public:
     void step(bool backwards);
     // The differences alone, where room is short: `inPlace` stands in their title for the bytes, and is taken over.
     void hideBytes(QWidget* inPlace);
+    void setReportedSide(std::size_t side) { m_reportedSide = side; }  // 0: left, 1: right
 
 Q_SIGNALS:
     void pathHovered(const QString& text);
     void compared();  // the rows are shown
-    // The bytes of the selected row in the right message; of a compressed record, those of its batch's records.
-    void rightBytesSelected(const brokerscope::ByteSpan& span);
+    // The bytes of the selected row in the reported side; of a compressed record, those of its batch's records.
+    void bytesSelected(const brokerscope::ByteSpan& span);
 
 private:
     bool areClusters() const { return m_messages[0].cluster.profileId != m_messages[1].cluster.profileId; }
@@ -73,6 +74,7 @@ private:
     void selectByte(std::size_t side, BufferId buffer, std::uint64_t offset);
 
     LatestWork m_work;
+    std::size_t m_reportedSide = 1;
     std::array<ComparedMessage, 2> m_messages;
     ComparisonModel* m_model;
     ComparisonTree* m_tree;

@@ -117,10 +117,10 @@ void PreviewPane::updateButton() {
     const std::vector<const ClusterPreview*> parts = writtenParts();
     QString text = m_first->action();
     if (parts.size() > 1) {
-        text = tr("%1 on both clusters").arg(m_first->question().button);
+        text = tr("%1 (both clusters)").arg(m_first->question().button);
     } else if (m_hasSecond && !parts.empty()) {
         QString name = parts.front()->question().cluster.name;
-        text = tr("%1 on %2 only").arg(m_first->question().button, name.replace(u'&', QStringLiteral("&&")));
+        text = tr("%1 (%2 only)").arg(m_first->question().button, name.replace(u'&', QStringLiteral("&&")));
     }
     m_send->setText(text);
     m_send->setEnabled(!parts.empty() && std::ranges::none_of(parts, &ClusterPreview::isWaiting));
@@ -137,7 +137,7 @@ void PreviewPane::keyPressEvent(QKeyEvent* event) {
 }
 
 void PreviewPane::resizeEvent(QResizeEvent* event) {
-    constexpr int kMinLettersSideBySide = 120;
+    constexpr int kMinLettersSideBySide = 240;
     QFrame::resizeEvent(event);
     const bool isWide = width() >= kMinLettersSideBySide * fontMetrics().averageCharWidth();
     m_parts->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);

@@ -266,6 +266,8 @@ void FindBar::showResult() {
         const auto& layouts = m_document->message()->layouts;
         if (!layouts.empty() && layouts.back() == RecordFormats::embedded().recordSet()) {
             m_answers.prepend(tr("%1 in this batch").arg(matches));
+        } else if (mode() == SearchMode::Text && m_matches->places.empty()) {
+            m_answers.prepend(tr("no matches; try Field or Value"));
         }
     }
     fitAnswer();

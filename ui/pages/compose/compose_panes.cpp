@@ -162,7 +162,12 @@ void ComposePanes::followSides() {
             }
             updateDetails();
         });
-        connect(&navigator, &MessageNavigator::bytesWanted, this, [this, side] { showSide(side); });
+        connect(&navigator, &MessageNavigator::bytesWanted, this, [this, side] {
+            if (!m_bytes->isVisibleTo(this)) {
+                MaximizeButton::restoreAll(*this);
+            }
+            showSide(side);
+        });
         connect(&navigator.bytes(), &BytesPane::bufferShown, this, &ComposePanes::updateDetails);
     };
     follow(Request, m_request.link(), m_request.navigator());

@@ -78,6 +78,9 @@ void LastResponses::restore(const SharedTab& tab, TabResponse response) {
     if (response.result.exchange->isRequestMasked) {
         note.append(tr("Enter the request's secrets again before sending."));
     }
+    if (!tab->stored.alsoSendTo.empty()) {
+        note.append(tr("The second cluster's response is not stored, and may have differed."));
+    }
     if (tab->isPastStep) {
         note.append(tr("Its conversation has ended."));
     }

@@ -68,7 +68,7 @@ protected:
         m_box.currentText().toLongLong(&isNumber);
         if (list.currentIndex().isValid()) {
             m_box.setEditText(list.currentIndex().data().toString());
-        } else if (list.model()->rowCount() == 1 && !isNumber) {
+        } else if (list.model()->rowCount() == 1 && !isNumber && !m_box.currentText().isEmpty()) {
             m_box.setEditText(list.model()->index(0, 0).data().toString());
         }
         list.hide();

@@ -222,8 +222,8 @@ TEST_F(TwoClusters, AddressesAndIdsAreExpectedToDiffer) {
     addSecond();
     sendToBoth();
     EXPECT_EQ(differences().rows()->differenceCount, 0U);
-    EXPECT_EQ(differences().headerData(ComparisonModel::LeftColumn, Qt::Horizontal).toString(), u"old");
-    EXPECT_EQ(differences().headerData(ComparisonModel::RightColumn, Qt::Horizontal).toString(), u"new");
+    EXPECT_EQ(differences().headerData(ComparisonModel::LeftColumn, Qt::Horizontal).toString(), u"new");
+    EXPECT_EQ(differences().headerData(ComparisonModel::RightColumn, Qt::Horizontal).toString(), u"old");
 }
 
 TEST_F(TwoClusters, TheCommonVersionIsUsedUnlessOneWasChosenAlsoAfterARestart) {
@@ -279,7 +279,7 @@ TEST_F(TwoClusters, ALockThatIsSetDuringTheQuestionHolds) {
     ASSERT_TRUE(QTest::qWaitFor([this] { return message().starts_with("old: "); }));
     EXPECT_THAT(message(), HasSubstr("read-only"));
     sendUntilAsked();
-    EXPECT_EQ(question().sendButton().text(), u"Send Produce on new only");
+    EXPECT_EQ(question().sendButton().text(), u"Send Produce (new only)");
     EXPECT_TRUE(m_second.requests().empty());
 }
 

@@ -131,7 +131,7 @@ ReachedCluster ClusterAccess::reachedOwn(const QString& failure) const {
 }
 
 void ClusterAccess::reach(const QString& secondId, const CancelToken& cancel, Reached reached,
-                          std::function<void(const QString& reason)> failed) {
+                          const std::function<void(const QString& reason)>& failed) {
     const ClusterLabel shown = ownLabel();
     // False: what was meant for the cluster that was shown must not be sent any more.
     const auto isStillWanted = [this, shown, cancel, failed](const QString& ownFailure, bool mayFail) {
@@ -192,21 +192,24 @@ void ClusterAccess::reachSecond(const QString& id, const SecondReached& done) {
     } else if (link->complete) {
         connectSecond(link, done);
     } else {
-        m_session->profiles().complete(
-            Profile(*profile), [self = QPointer(this), link, id, done](const auto& complete) {
-                link->complete = complete;
-                if (self != nullptr) {
-                    self->reload();
-                    // Its answers may have been saved in the profile just now.
-                    if (const Profile* saved = self->profileOf(id); saved != nullptr && complete) {
-                        Profile answered = connectionPartOf(*complete);
-                        answered.secretValues.clear();
-                        link->saved = std::move(answered);
-                        self->m_links[id] = link;
-                    }
-                    self->connectSecond(link, done);
-                }
-            });
+        m_session->profiles().complete(Profile(*profile),
+                                       [self = QPointer(this), link, id, done](const auto& complete) {
+                                           link->complete = complete;
+                                           if (self != nullptr) {
+                                               self->takeAnswers(id, link);
+                                               self->connectSecond(link, done);
+                                           }
+                                       });
+    }
+}
+
+// The user's answers may have been saved in the profile just now.
+void ClusterAccess::takeAnswers(const QString& id, const std::shared_ptr<Link>& link) {
+    reload();
+    if (const std::optional<Profile>& complete = link->complete; complete && profileOf(id) != nullptr) {
+        link->saved = connectionPartOf(*complete);
+        link->saved.secretValues.clear();
+        m_links[id] = link;
     }
 }
 

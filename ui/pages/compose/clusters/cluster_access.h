@@ -32,7 +32,7 @@ public:
     // Connects the own cluster if need be, then the profile `secondId` unless that is empty. Later, either `reached` is
     // called, or `failed` if nothing may be sent at all; neither after `cancel`.
     void reach(const QString& secondId, const CancelToken& cancel, Reached reached,
-               std::function<void(const QString& reason)> failed);
+               const std::function<void(const QString& reason)>& failed);
 
 Q_SIGNALS:
     void othersChanged();
@@ -51,6 +51,7 @@ private:
     ReachedCluster reachedOwn(const QString& failure) const;
     const Profile* profileOf(const QString& id) const;
     void reachSecond(const QString& id, const SecondReached& done);
+    void takeAnswers(const QString& id, const std::shared_ptr<Link>& link);
     void connectSecond(const std::shared_ptr<Link>& link, const SecondReached& done);
     ReachedCluster reachedSecond(Link& link, const Result<ClusterView>& view) const;
 

@@ -139,7 +139,8 @@ std::optional<SkipReason> addRequestFile(CollectionTemplate& folder, const Excha
     if (const auto reason = reasonToSkip(exchange, context)) {
         return reason;
     }
-    std::string text = requestFileText(exchange, context, keepsTarget);
+    // No request needs a value from another, and the traffic may have had errors itself.
+    std::string text = "on-failure: continue\n" + requestFileText(exchange, context, keepsTarget);
     if (text.size() > CollectionLimits().fileBytes) {
         return SkipReason::TooLarge;
     }

@@ -121,9 +121,7 @@ QStringList differenceLines(const Collection& collection, const CollectionModel&
             const SecondOutcome* second = model.secondOutcome(request.file);
             if (second != nullptr && second->differenceCount) {
                 ++comparedCount;
-                if (*second->differenceCount > 0) {
-                    different.append(requestTitle(request.file));
-                }
+                different += *second->differenceCount > 0 ? QStringList{requestTitle(request.file)} : QStringList();
             } else if (second == nullptr || !expectsNoResponse(&second->outcome) ||
                        !expectsNoResponse(model.outcome(request.file))) {
                 uncompared.append(requestTitle(request.file));
@@ -143,7 +141,8 @@ QStringList differenceLines(const Collection& collection, const CollectionModel&
     }
     if (!uncompared.isEmpty()) {
         lines.append(
-            CollectionModel::tr("Not compared, for lack of a response: %1.").arg(firstRequestNames(uncompared)));
+            CollectionModel::tr("Not compared, because a cluster skipped them after a failure or did not respond: %1.")
+                .arg(firstRequestNames(uncompared)));
     }
     return lines;
 }

@@ -27,7 +27,7 @@ namespace {
 
 constexpr int kSliderWidth = 230;
 constexpr int kSliderStretch = 100;  // before the gap beside it
-constexpr int kLeastTitle = 170;
+constexpr int kLeastTitle = 110;
 
 void markVersions(VersionSlider& slider, const SchemaRegistry& registry, const ApiInfo& api) {
     const auto differs = [](const auto& before, const auto& now) {

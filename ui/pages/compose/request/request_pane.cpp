@@ -370,8 +370,7 @@ void RequestPane::showBytes(const std::shared_ptr<const ValueTree>& frame) {
     showFrame(frame);
     m_mode->setCurrentIndex(BytesMode);
     m_left->setCurrentWidget(m_read);
-    m_leftPanel->setRemark(m_draft.isResponse() ? tr("decoded from the bytes")
-                                                : tr("decoded from the bytes, which are sent as is"));
+    m_leftPanel->setRemark(m_draft.isResponse() ? tr("decoded from the bytes") : tr("bytes are sent as is"));
     m_byteTools->show();
     m_bytes->hexView().setEditing(true);
     if (!wasEditing) {

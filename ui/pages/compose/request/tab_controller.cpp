@@ -32,7 +32,7 @@ InvalidFields invalidFieldsOf(const std::vector<StoredInput>& inputs) {
 }
 
 // The first name in a request: its group, topic or resource.
-std::string requestSubject(const NodeRef& node, const CellText& text) {
+std::string requestSubject(const NodeRef& node, const CellText& text, bool isResponse) {
     if (!node.isValid() || node.isNull()) {
         return {};
     }
@@ -41,13 +41,15 @@ std::string requestSubject(const NodeRef& node, const CellText& text) {
         const NodeRef owner = node.parent();
         const bool isKey =
             owner.elementIndex() >= 0 && isKeyField(*owner.field()->spec->structure, *node.field()->spec);
-        const bool isName = isKey || node.elementIndex() >= 0 || !fieldEntity(*node.field()->spec).empty();
+        const std::string_view entity = fieldEntity(*node.field()->spec);
+        const bool isName = isResponse ? entity.starts_with("topic") || entity.starts_with("groupId")
+                                       : isKey || node.elementIndex() >= 0 || !entity.empty();
         return isName && !isUnset ? text.value(node) : std::string();
     }
     const std::size_t count = node.kind() == NodeKind::Array ? 1 : node.childCount();
     std::string subject;
     for (std::size_t i = 0; i < count && subject.empty(); ++i) {
-        subject = requestSubject(node.child(i), text);
+        subject = requestSubject(node.child(i), text, isResponse);
     }
     return subject;
 }
@@ -278,7 +280,7 @@ void TabController::followEdit() {
     m_current->version = draft.version();
     const auto frame = m_current.isEditingBytes() ? nullptr : draft.preview();
     m_current->stored.subject = requestSubject(frame != nullptr ? bodyOf(frame) : NodeRef(),
-                                               {&draft.registry(), topicLookup(m_current.names())});
+                                               {&draft.registry(), topicLookup(m_current.names())}, draft.isResponse());
     if (draft.canUndo() && !m_current.isEditingBytes()) {
         keepCurrent();
     } else {

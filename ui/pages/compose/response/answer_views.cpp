@@ -91,7 +91,7 @@ void AnswerViews::take(const Exchange& exchange, std::shared_ptr<OpenDocument> a
 }
 
 void AnswerViews::follow() {
-    for (const auto& document : {m_before.document, m_latest.document}) {
+    for (const auto& document : {m_before.document, m_after.document, m_latest.document}) {
         if (document != nullptr) {
             document->showSecrets(m_inspector.showsSecrets());
         }
@@ -113,7 +113,7 @@ void AnswerViews::compare() {
         connect(bytes, &QPushButton::clicked, this, [this] { Q_EMIT bytesWanted(m_before, m_after); });
         m_comparison = new ComparisonView;
         m_comparison->hideBytes(bytes);
-        connect(m_comparison, &ComparisonView::rightBytesSelected, this, [this](const ByteSpan& span) {
+        connect(m_comparison, &ComparisonView::bytesSelected, this, [this](const ByteSpan& span) {
             if (m_inspector.document() != nullptr) {
                 m_inspector.link()->select({span, std::nullopt}, this);
             }
@@ -144,6 +144,12 @@ void AnswerViews::compare() {
         }
     }
     m_before.document->showSecrets(m_inspector.showsSecrets());
+    // The window's cluster comes first, as in the headline.
+    const bool isOwnShown = m_before.cluster.isSecond() && !m_after.cluster.isSecond();
+    if (isOwnShown) {
+        std::swap(m_before, m_after);
+    }
+    m_comparison->setReportedSide(isOwnShown ? 0 : 1);
     m_comparison->compare(m_before, m_after);
 }
 

@@ -34,6 +34,12 @@ QString markText(const ConditionResult& result) {
     return AssertionList::tr("✗ expected %1").arg(expected);
 }
 
+QString runSummary(const TabResponse& response) {
+    const QString outcome = outcomeName(response.verdict.value_or(RequestVerdict()).outcome);
+    return response.cluster.name.isEmpty() ? AssertionList::tr("Run: %1").arg(outcome)
+                                           : AssertionList::tr("Run on %1: %2").arg(response.cluster.name, outcome);
+}
+
 }  // namespace
 
 AssertionList::AssertionList(CurrentTab& current, ResponsePanel& panel, std::function<VariableScope()> variables)
@@ -156,7 +162,12 @@ QList<ProblemList::Problem> AssertionList::rows(const TabResponse* response) con
     bool isGood = met == m_checked.size();
     if (const auto& verdict = response->verdict) {
         isGood = verdict->outcome == RequestVerdict::Outcome::Passed;
-        summary.append(tr("Run: %1").arg(outcomeName(verdict->outcome)));
+        summary.append(runSummary(*response));
+        const TabResponse* other = m_current->counterpartOf(*response);
+        if (other != nullptr && other->verdict) {
+            summary.append(runSummary(*other));
+            isGood = isGood && other->verdict->outcome == RequestVerdict::Outcome::Passed;
+        }
         for (const std::string& problem : verdict->problems) {
             problems.append({StatusKind::Error, visibleText(QString::fromStdString(problem)), {}});
         }

@@ -78,13 +78,6 @@ bool isListResponse(const std::shared_ptr<const ValueTree>& response) {
     return response->nodes.size() > kMaxCountedNodes || MessageTable::of(body)->rowCount() > 1;
 }
 
-// Null: it has none, or the tab no longer holds it.
-const TabResponse* counterpartIn(const RequestTab& tab, const TabResponse& response) {
-    const auto found = std::ranges::find(tab.responses, response.counterpart,
-                                         [](const TabResponse& other) { return other.result.exchange; });
-    return found != tab.responses.end() ? &*found : nullptr;
-}
-
 }  // namespace
 
 ResponsePanel::ResponsePanel(const ReadingContext& context, QWidget* parent)
@@ -163,7 +156,7 @@ void ResponsePanel::showTab(RequestTab& tab, const RequestTabBar& tabs, bool isN
         return;
     }
     offerBaselines(tab, position, tabs);
-    const TabResponse* counterpart = counterpartIn(tab, *response);
+    const TabResponse* counterpart = tab.counterpartOf(*response);
     m_cluster = response->cluster;
     m_prefersDiff = counterpart != nullptr && counterpart->result.response != nullptr &&
                     (isNew || !m_chosenViews.contains(response->result.exchange->apiKey.value_or(-1)));
@@ -193,7 +186,11 @@ void ResponsePanel::showClusters(const TabResponse& shown, const TabResponse* co
     const SendResult& other = counterpart->result;
     const SchemaRegistry& registry = m_context.registry();
     const std::string line = exchangeInfoOfTrees(registry, *other.exchange, other.request, other.response);
-    const QString info = line.empty() ? outcomeText(registry, *other.exchange) : QString::fromStdString(line);
+    QString info = line.empty() ? outcomeText(registry, *other.exchange) : QString::fromStdString(line);
+    if (const WriteOutcome write = writeOutcomeOf(registry, other);
+        other.exchange->failure && write == WriteOutcome::Unknown) {
+        info = QString::fromUtf8(writeOutcomeText(write));
+    }
     m_meaning->setNextStep(
         (m_meaning->nextStep() + u'\n' + tr("%1: %2").arg(counterpart->cluster.name, visibleText(info))).trimmed());
     if (hasProblem(*other.exchange) && m_meaning->kind() != StatusKind::Error) {

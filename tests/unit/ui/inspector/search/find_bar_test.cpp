@@ -70,7 +70,7 @@ TEST_F(FindBarTest, nothingIsSaidToBeMissingBeforeAllWasSearched) {
     EXPECT_THAT(answer(), StartsWith("searching…"));
     pool.release();
     ASSERT_TRUE(ends());
-    EXPECT_EQ(answer(), "no matches");
+    EXPECT_THAT(answer(), ::testing::StartsWith("no matches"));
 }
 
 TEST_F(FindBarTest, EscapeCancelsASearch) {
@@ -93,7 +93,7 @@ TEST_F(FindBarTest, whatANewTextMakesStaleIsDropped) {
     pool.release();
     ASSERT_TRUE(ends());
     EXPECT_TRUE(found.isEmpty());
-    EXPECT_EQ(answer(), "no matches");
+    EXPECT_THAT(answer(), ::testing::StartsWith("no matches"));
 }
 
 TEST_F(FindBarTest, TypingCountsAndReturnStepsThroughTheMatches) {
@@ -132,13 +132,13 @@ TEST_F(FindBarTest, SecretsAreCountedOnlyWhileTheyAreShown) {
             testing::documentOf(testing::fetched(testing::kMetadataTopic, testing::credentialsBatch(codec))));
         type(SearchMode::Hex, "03 aa a");
         ASSERT_TRUE(ends());
-        EXPECT_EQ(answer(), "no matches");
+        EXPECT_THAT(answer(), ::testing::StartsWith("no matches"));
         inspector.showSecrets(true);
         ASSERT_TRUE(ends());
         EXPECT_THAT(answer(), ::testing::MatchesRegex("[12] match.*"));
         inspector.showSecrets(false);
         ASSERT_TRUE(ends());
-        EXPECT_EQ(answer(), "no matches");
+        EXPECT_THAT(answer(), ::testing::StartsWith("no matches"));
     }
 }
 
@@ -187,7 +187,7 @@ TEST_F(FindBarTest, APartThatCouldNotBeSearchedIsReported) {
     inspector.setDocument(testing::documentOf(testing::fetched("orders", batch.substr(0, batch.size() - 4))));
     find(SearchMode::Text, "needle");
     ASSERT_TRUE(ends());
-    EXPECT_EQ(answer(), "no matches");
+    EXPECT_THAT(answer(), ::testing::StartsWith("no matches"));
     EXPECT_EQ(note(), "1 part not searched (cut off or not decodable)");
     find(SearchMode::Text, "orders");
     ASSERT_TRUE(ends());

@@ -65,9 +65,9 @@ TEST_F(ExchangeFiles, WhatFieldsCannotReproduceIsSavedAsBytes) {
     Exchange faultyBatch = produce();
     faultyBatch.requestDiagnostics = 1;
     const RequestFolder folder = filesOf({truncated, variable, faultyBatch});
-    EXPECT_EQ(folder.content.files.at(2).second, "raw: " + toHex(*faultyBatch.request) + '\n');
-    EXPECT_EQ(folder.content.files.at(0).second, "raw: " + toHex(*truncated.request) + '\n');
-    EXPECT_EQ(folder.content.files.at(1).second, "raw: " + toHex(*variable.request) + '\n');
+    EXPECT_EQ(folder.content.files.at(2).second, "on-failure: continue\nraw: " + toHex(*faultyBatch.request) + '\n');
+    EXPECT_EQ(folder.content.files.at(0).second, "on-failure: continue\nraw: " + toHex(*truncated.request) + '\n');
+    EXPECT_EQ(folder.content.files.at(1).second, "on-failure: continue\nraw: " + toHex(*variable.request) + '\n');
 }
 
 TEST_F(ExchangeFiles, WhatIsSkippedIsCountedByItsReason) {

@@ -521,7 +521,7 @@ TEST_F(SecretInRequestPane, isNotFoundWhileItIsMasked) {
         EXPECT_TRUE(QTest::qWaitFor([&] { return !bar.isSearching(); }));
         return bar.answer().toStdString();
     };
-    EXPECT_EQ(find("hunt"), "no matches");
+    EXPECT_THAT(find("hunt"), ::testing::StartsWith("no matches"));
     model.editor().addElement(at("resources"));
     model.setData(value("resources[1].resourceName"), QStringLiteral("hunt"));
     EXPECT_EQ(find("hunt"), "1 of 1 · at byte " + std::to_string(offsetOf("resources[1].resourceName") + 1))
