@@ -8,6 +8,7 @@
 #include "ui/pages/compose/request/tab_controller.h"
 #include "ui/pages/compose/response/response_changes.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/segmented_control.h"
 #include "ui/workspace/edit_copy_action.h"
 
 namespace brokerscope {
@@ -37,6 +38,8 @@ ResponseEditing::ResponseEditing(CurrentTab& current, const Parts& parts, QObjec
 void ResponseEditing::showTab() {
     m_copying.cancel();
     m_parts.header.setResponse(m_current->isResponse());
+    // The steps of a conversation need the room. Their responses still offer "Edit a copy".
+    m_parts.header.sideSwitch().setVisible(m_current->otherSteps.isEmpty());
     m_parts.panes.setEditingResponse(m_current->isResponse());
     m_changes->clear();
     m_changes->followEdit();

@@ -15,7 +15,7 @@ namespace brokerscope {
 // The fields of one version of a definition, or of an API's headers, request and response: what is on the wire, in wire
 // order, tagged fields last, and what the definition says about each. A section a message, below it its fields, below
 // those the fields of their structures. A section with an earlier layout also has the removed fields, where they were,
-// and tells how each field has changed. GUI thread.
+// and shows how each field has changed. GUI thread.
 class LayoutTreeModel : public QAbstractItemModel {
     Q_OBJECT
 

@@ -203,7 +203,7 @@ void ClusterAccess::reachSecond(const QString& id, const SecondReached& done) {
     }
 }
 
-// The user's answers may have been saved in the profile just now.
+// What the user has entered may have been saved in the profile just now.
 void ClusterAccess::takeAnswers(const QString& id, const std::shared_ptr<Link>& link) {
     reload();
     if (const std::optional<Profile>& complete = link->complete; complete && profileOf(id) != nullptr) {
