@@ -120,11 +120,12 @@ void MainWindow::retire() {
     hide();
     m_session->blockSignals(true);
     m_workbench.disconnectFromCluster();
-    const std::unique_ptr<QWidget> pages(std::exchange(m_pages, nullptr));
+    std::unique_ptr<QWidget> pages(std::exchange(m_pages, nullptr));
     delete findChild<SaveDialog*>();
     m_controllers.clear();
     m_session.reset();
     delete std::exchange(m_workspace, nullptr);
+    pages.reset();  // the history takes the last exchanges
     m_workbench.exchanges()->evictAll();
 }
 
