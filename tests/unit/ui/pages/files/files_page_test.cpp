@@ -212,6 +212,7 @@ TEST_F(FilesPageTest, FilesStandInTheOrderInWhichTheyWereNamed) {
 }
 
 TEST_F(FilesPageTest, TheBatchesOfOneFileHaveAllTheRoomUntilOneIsSelected) {
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&page));  // a list that gets the focus later selects its first row
     page.open({QString::fromStdString(logs.path("orders-0"))});
     FileView& view = page.view();
     ASSERT_TRUE(QTest::qWaitFor([&] { return view.batches().rowCount() == 1; }));
