@@ -27,7 +27,8 @@ namespace {
 
 constexpr int kSliderWidth = 230;
 constexpr int kSliderStretch = 100;  // before the gap beside it
-constexpr int kLeastTitle = 110;
+constexpr int kLeastTitle = 170;
+constexpr int kMinTitleBesideSwitch = 110;
 
 void markVersions(VersionSlider& slider, const SchemaRegistry& registry, const ApiInfo& api) {
     const auto differs = [](const auto& before, const auto& now) {
@@ -183,7 +184,8 @@ void ComposeHeader::updateTitle() {
     const int key = m_bytesApi.value_or(m_apiKey);
     const ApiInfo* api = m_registry.api(key);
     m_title->setText(api ? QString::fromStdString(api->name) : tr("API %1").arg(key));
-    m_title->setMinimumWidth(std::min(kLeastTitle, m_title->sizeHint().width()));
+    const int minimum = m_side->isHidden() ? kLeastTitle : kMinTitleBesideSwitch;
+    m_title->setMinimumWidth(std::min(minimum, m_title->sizeHint().width()));
 }
 
 void ComposeHeader::setBytesFacts(std::optional<std::int16_t> apiKey, std::optional<std::int16_t> version) {
