@@ -16,6 +16,7 @@
 #include "core/value/draft_json.h"
 #include "core/value/overlay_values.h"
 #include "core/workbench/config/config_reader.h"
+#include "ui/inspector/change_marks.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/compose/all_versions_window.h"
@@ -47,21 +48,6 @@ namespace {
 constexpr std::size_t kLargestCommandFrame = 65'536;
 // The controller answers before the brokers have heard of a change.
 constexpr std::chrono::milliseconds kMetadataSpreadsIn{300};
-
-// Both have the same size.
-std::vector<ByteSpan> spansThatDiffer(ByteView original, ByteView masked) {
-    std::vector<ByteSpan> spans;
-    for (std::size_t i = 0; i < original.size(); ++i) {
-        if (original[i] == masked[i]) {
-            continue;
-        }
-        if (spans.empty() || spans.back().end() < i) {
-            spans.push_back({BufferId::Main, i, 0});
-        }
-        ++spans.back().length;
-    }
-    return spans;
-}
 
 CommandPlace commandPlaceOf(const ClusterSettings& settings, const ComposedRequest& request) {
     CommandPlace place{settings.bootstrap.empty() ? "HOST:PORT" : settings.bootstrap.front().toString(),
@@ -244,7 +230,7 @@ void RequestTools::fillCopies(QMenu& menu) {
     for (const ByteSpan& stray : placesOfSecrets(m_parts.request.secretsAstray(), *frame->bytes)) {
         std::ranges::fill(std::span(*masked).subspan(stray.offset, stray.length), '*');
     }
-    const std::vector<ByteSpan> maskedSpans = spansThatDiffer(*frame->bytes, *masked);
+    const std::vector<ByteSpan> maskedSpans = editedBytes(*frame->bytes, *masked);
     const bool isMasked = !maskedSpans.empty() || !hiddenSpans(NodeRef::root(frame)).empty();
     if (isMasked) {
         menu.addAction(tr("Secrets are masked"))->setEnabled(false);
