@@ -413,9 +413,13 @@ share.coordinator.state.topic.num.partitions=1
 PROPERTIES
 }
 
-# Old brokers ignore what they do not know.
+# Old brokers ignore what they do not know. Sessions are long even with --groups-fast: a group without offsets is deleted
+# within a second of losing its last member, which is fatal for a Streams member that was only slow.
 fast_state() {
   cat <<PROPERTIES
+group.consumer.session.timeout.ms=45000
+group.share.session.timeout.ms=45000
+group.streams.session.timeout.ms=45000
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 super.users=User:ANONYMOUS
 metadata.log.max.record.bytes.between.snapshots=4000
