@@ -4,8 +4,12 @@
 #include "core/value/filter/filter_value.h"
 
 #include <cstddef>
+#include <span>
+#include <string_view>
 
 namespace brokerscope {
+
+struct FilterTest;
 
 // What a filter asks of one row: an exchange, a record. Columns are cheap, paths may decode. A field that the row lacks
 // has no values; one that stands for several things (the topics of a request, "[]" in a path) has several.
@@ -17,6 +21,13 @@ public:
     // by their key, error codes by number.
     virtual void visitColumn(std::size_t column, const FieldVisitor& visit) const = 0;
     virtual void visitPath(const FilterPath& path, const FieldVisitor& visit) const = 0;
+
+    // The values of the text columns, in which a word without a column is searched. A source may change their order,
+    // and leave out those that cannot add a match for this word.
+    virtual void visitTexts(std::span<const std::size_t> columns, std::string_view word,
+                            const FieldVisitor& visit) const;
+    // False: the source can tell without decoding that no value at the test's path passes it.
+    virtual bool mayPass(const FilterTest& /*test*/) const { return true; }
 
     // Whether any of the records that the row carries passes.
     using RecordTest = std::function<bool(const FieldSource& record)>;

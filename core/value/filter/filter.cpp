@@ -17,7 +17,7 @@ bool passes(const FilterTest& test, const FieldSource& source) {
     };
     if (test.column) {
         source.visitColumn(*test.column, visit);
-    } else {
+    } else if (source.mayPass(test)) {
         source.visitPath(test.path, visit);
     }
     return holds;
@@ -29,9 +29,7 @@ bool someTextHas(const FilterLiteral& literal, const std::vector<std::size_t>& c
         holds = holds || compares(value, FilterOperator::Contains, literal);
         return holds;
     };
-    for (std::size_t i = 0; i < columns.size() && !holds; ++i) {
-        source.visitColumn(columns[i], visit);
-    }
+    source.visitTexts(columns, literal.text, visit);
     return holds;
 }
 
@@ -65,6 +63,22 @@ bool asksForRecords(const FilterNode& node) {
     return node.kind == FilterNode::Kind::AnyRecord || std::ranges::any_of(node.children, asksForRecords);
 }
 
+// That of its most expensive test.
+int nodeCost(const FilterNode& node, const Filter::TestCost& costOf) {
+    int cost = node.children.empty() ? costOf(node) : 0;
+    for (const FilterNode& child : node.children) {
+        cost = std::max(cost, nodeCost(child, costOf));
+    }
+    return cost;
+}
+
+void orderChildren(FilterNode& node, const Filter::TestCost& costOf) {
+    for (FilterNode& child : node.children) {
+        orderChildren(child, costOf);
+    }
+    std::ranges::stable_sort(node.children, {}, [&costOf](const FilterNode& child) { return nodeCost(child, costOf); });
+}
+
 }  // namespace
 
 Result<Filter> Filter::parse(std::string_view text, const FilterVocabulary& vocabulary) {
@@ -86,6 +100,12 @@ Result<Filter> Filter::parse(std::string_view text, const FilterVocabulary& voca
         }
     }
     return filter;
+}
+
+void Filter::orderTests(const TestCost& costOf) {
+    if (m_root) {
+        orderChildren(*m_root, costOf);
+    }
 }
 
 bool Filter::usesPaths() const {

@@ -32,7 +32,7 @@ struct FilterNode {
 //   api:Fetch version>=12 error!=NONE latency>100ms -(topic:orders or topic:test-*)
 // Tests that stand side by side must all hold. A test over several values holds when some value passes it, also with
 // "!="; negation asks that none does. Tests of a row's records that stand side by side must hold for the same record.
-// Immutable and thread safe.
+// Its const functions are thread safe.
 class Filter {
 public:
     static constexpr std::size_t kLongest = 10'000;  // bytes
@@ -44,6 +44,10 @@ public:
     // Errors, all with `where` as a span of bytes of `text`: FilterExpected, FilterOperator (the column has no order),
     // UnknownField (with the nearest name), InvalidValue (not a value of the column).
     static Result<Filter> parse(std::string_view text, const FilterVocabulary& vocabulary);
+
+    // Puts cheap tests first, which changes no result. `costOf` gets the nodes without children.
+    using TestCost = std::function<int(const FilterNode&)>;
+    void orderTests(const TestCost& costOf);
 
     bool isEmpty() const { return !m_root.has_value(); }
     const FilterNode* root() const { return m_root ? &*m_root : nullptr; }  // null: holds for everything

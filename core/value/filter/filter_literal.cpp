@@ -3,6 +3,7 @@
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/epoch_time.h"
 #include "core/base/strings/nearest_name.h"
+#include "core/base/strings/word_search.h"
 
 #include <algorithm>
 #include <array>
@@ -35,11 +36,6 @@ constexpr std::array kUnits{UnitRow{"", FilterLiteral::Unit::None, 1},
 
 constexpr std::array<std::string_view, 7> kOperatorTexts{":", "!=", "<", "<=", ">", ">=", "~"};
 constexpr int kMostFraction = 9;
-
-bool contains(std::string_view whole, std::string_view part) {
-    const auto same = [](char a, char b) { return equalIgnoringCase(a, b); };
-    return std::search(whole.begin(), whole.end(), part.begin(), part.end(), same) != whole.end();
-}
 
 // "*" stands for any characters. Greedy with one place to go back to, so the time is bounded by the product of lengths.
 bool matchesPattern(std::string_view text, std::string_view pattern) {
@@ -125,8 +121,8 @@ bool textRelation(FilterOperator op, bool isEqual) {
 bool numberCompares(const FilterValue& value, FilterOperator op, const FilterLiteral& literal) {
     const auto* whole = std::get_if<std::int64_t>(&value.value);
     if (op == FilterOperator::Contains) {
-        return contains(value.label.empty() && whole != nullptr ? std::to_string(*whole) : std::string(value.label),
-                        literal.text);
+        return containsIgnoringCase(
+            value.label.empty() && whole != nullptr ? std::to_string(*whole) : std::string(value.label), literal.text);
     }
     if (whole != nullptr && literal.time) {
         return inRelation(op, literal.time->compare(*whole, literal.zone), 0);
@@ -278,7 +274,7 @@ bool compares(const FilterValue& value, FilterOperator op, const FilterLiteral& 
     }
     if (const auto* text = std::get_if<std::string_view>(&value.value)) {
         if (op == FilterOperator::Contains) {
-            return contains(*text, literal.text) || contains(value.label, literal.text);
+            return containsIgnoringCase(*text, literal.text) || containsIgnoringCase(value.label, literal.text);
         }
         // Without a point it may be a code, in which leading zeros count.
         const bool isDecimal =
