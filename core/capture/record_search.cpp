@@ -45,6 +45,7 @@ public:
         m_content.visitPath(path, visit);
         m_lacksSchema = m_lacksSchema || m_payloads.lackedSchema();
     }
+    bool mayPass(const FilterTest& test) const override { return m_content.mayPass(test); }
 
 private:
     RecordContent m_content;

@@ -146,6 +146,11 @@ PayloadDecoder::PayloadDecoder(std::shared_ptr<const PayloadSettings> settings, 
     , m_cancel(std::move(cancel))
     , m_skipped(failure(MessageId::SchemaUnavailable, {"schema not looked up", "too many unknown IDs"})) {}
 
+bool PayloadDecoder::mayDecode(const RecordView& record, RecordSide side) const {
+    return m_choices[static_cast<std::size_t>(side)].format != PayloadFormat::Auto || mayHaveFraming(record, side) ||
+           !mirrorMakerDefinition(m_topic, record, side).empty();
+}
+
 const PayloadDecoder::Lookup& PayloadDecoder::schemaOf(const SchemaKey& key, RecordSide side, bool isPlausible) {
     auto& schemas = m_schemas[static_cast<std::size_t>(side)];
     const auto found = schemas.find(key);
@@ -203,7 +208,9 @@ bool PayloadDecoder::read(Payload& payload, PayloadFormat format, const std::str
         walkPrimitive(walk, format);
     }
     const bool isRead = walk.finish();
-    payload.appendJson(payload.json, 0);
+    if (!m_skipsJson || payload.framing.isAvroJson) {
+        payload.appendJson(payload.json, 0);
+    }
     if (isRead && isAvroJson) {
         convertAvroJson(payload, m_limits);
     }
@@ -316,12 +323,14 @@ bool PayloadDecoder::decode(const RecordView& record, RecordSide side, Payload& 
 bool PayloadDecoder::visitPath(const RecordView& record, RecordSide side, std::span<const PathStep> steps,
                                const std::function<bool(std::string_view)>& visit) {
     m_isSourceDown = false;
+    m_skipsJson = !steps.empty();
     const bool isDecoded = decode(record, side, m_payload, !steps.empty());
+    m_skipsJson = false;
     if (isDecoded ? needsMissingSchema(m_payload, steps) : m_isSourceDown && !steps.empty()) {
         m_lackedSchema = true;
     }
     m_hadDiagnostics = m_hadDiagnostics || (isDecoded && !m_payload.diagnostics.empty());
-    if (!isDecoded || m_payload.json.empty()) {
+    if (!isDecoded || (m_payload.json.empty() && m_payload.walk.nodes.empty())) {
         return false;
     }
     if (steps.empty()) {

@@ -28,10 +28,11 @@ public:
 
     // False if decode() would be, without `detectsJson`; true says nothing. For the bulk path.
     bool mayDecode(const RecordView& record) const {
-        const auto mayBeFramed = [](ByteView bytes) { return !bytes.empty() && (bytes[0] <= 3 || bytes[0] == 0xc3); };
-        return m_hasChoice || record.headersCount > 0 || mayBeFramed(record.key.bytes) ||
-               mayBeFramed(record.value.bytes);
+        return m_hasChoice || record.headersCount > 0 || startsLikeFraming(record.key.bytes) ||
+               startsLikeFraming(record.value.bytes);
     }
+    // The same for one side. It reads the headers, so the record must not be a large one.
+    bool mayDecode(const RecordView& record, RecordSide side) const;
 
     // False: it is null, or plain bytes. `detectsJson`: an unframed JSON object or array counts too.
     bool decode(const RecordView& record, RecordSide side, Payload& payload, bool detectsJson = true);
@@ -67,6 +68,7 @@ private:
     Lookup m_skipped;
     Payload m_payload;  // of visitPath()
     PayloadWalk m_json;
+    bool m_skipsJson = false;  // only the nodes of the payload that is being read are needed
     bool m_hadDiagnostics = false;
     bool m_isSourceDown = false;  // the last look-up failed for another reason than an unknown id
     bool m_lackedSchema = false;

@@ -99,6 +99,19 @@ PayloadFraming framingOf(const RecordView& record, RecordSide side) {
     return found.isHeader() ? found : prefixFraming((isKey ? record.key : record.value).bytes);
 }
 
+bool mayHaveFraming(const RecordView& record, RecordSide side) {
+    if (startsLikeFraming((side == RecordSide::Key ? record.key : record.value).bytes)) {
+        return true;
+    }
+    RecordHeaders headers(record);
+    for (RecordHeaderView header; headers.next(header);) {
+        if (header.key.ends_with("_schema_id") || header.key.starts_with("apicurio.")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 Result<ByteBuffer> inflatePayload(ByteView compressed, const Limits& limits) {
     z_stream stream{};
     stream.next_in = const_cast<std::uint8_t*>(compressed.data());

@@ -32,6 +32,16 @@ struct PayloadFraming {
 // A header wins. A prefix is only what the first bytes would mean.
 PayloadFraming framingOf(const RecordView& record, RecordSide side);
 
+// Whether the first byte is that of any prefix above.
+inline bool startsLikeFraming(ByteView bytes) {
+    constexpr std::uint8_t kGlueMagic = 3;
+    constexpr std::uint8_t kSingleObjectMagic = 0xc3;
+    return !bytes.empty() && (bytes[0] <= kGlueMagic || bytes[0] == kSingleObjectMagic);
+}
+
+// False if framingOf() finds nothing; true says nothing. For the bulk path.
+bool mayHaveFraming(const RecordView& record, RecordSide side);
+
 // The body of a compressed Glue value. Errors: Other.
 Result<ByteBuffer> inflatePayload(ByteView compressed, const Limits& limits);
 

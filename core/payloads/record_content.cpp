@@ -4,9 +4,12 @@
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
 #include "core/payloads/formats/json_walker.h"
+#include "core/payloads/json_literal.h"
 #include "core/payloads/payload_decoder.h"
+#include "core/records/header_number.h"
 
 #include <charconv>
+#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -22,6 +25,28 @@ bool visitJsonValue(std::string_view json, const FieldVisitor& visit) {
     }
     const auto real = json.find_first_of("\"{[") == 0 ? std::nullopt : parseReal(json);
     return real ? visit({*real, json}) : visit({std::string_view(unquotedJson(json)), {}, true});
+}
+
+bool visitHeader(const RecordHeaderView& header, const FieldVisitor& visit) {
+    const ByteView value = header.value.bytes;
+    fmt::memory_buffer buffer;
+    buffer.append(header.key);
+    buffer.push_back(':');
+    if (firstInvalidUtf8(value)) {
+        buffer.append(displayUtf8(value));
+    } else {
+        buffer.append(asText(value));
+    }
+    const std::string_view text(buffer.data(), buffer.size());
+    // One value with two spellings, so that != holds only if both differ.
+    if (const auto number = headerNumber(value)) {
+        return visit({std::string_view(fmt::format("{}:{}", header.key, *number)), text});
+    }
+    return visit({text, {}});
+}
+
+RecordSide sideOf(bool isKey) {
+    return isKey ? RecordSide::Key : RecordSide::Value;
 }
 
 }  // namespace
@@ -40,8 +65,7 @@ bool RecordContent::visitHeaders(const FieldVisitor& visit) const {
     }
     RecordHeaders headers(*m_record);
     for (RecordHeaderView header; headers.next(header);) {
-        const std::string text = std::string(header.key) + ':' + displayUtf8(header.value.bytes);
-        if (visit({std::string_view(text), {}})) {
+        if (visitHeader(header, visit)) {
             return true;
         }
     }
@@ -56,9 +80,19 @@ bool RecordContent::visitPath(const FilterPath& path, const FieldVisitor& visit)
     return visitPayload(path.steps.front().name == "key", std::span(path.steps).subspan(1), visit).value_or(false);
 }
 
+bool RecordContent::mayPass(const FilterTest& test) const {
+    const bool isKey = test.path.steps.front().name == "key";
+    if (m_record == nullptr || m_payloads == nullptr || m_payloads->mayDecode(*m_record, sideOf(isKey))) {
+        return true;
+    }
+    return jsonMayPass(asText((isKey ? m_record->key : m_record->value).bytes), test);
+}
+
 bool RecordContent::visitSide(bool isKey, const FieldVisitor& visit) const {
     const NullableBytes& content = isKey ? m_record->key : m_record->value;
-    if (const auto decoded = isPlainText(content.bytes) ? std::nullopt : visitPayload(isKey, {}, visit)) {
+    const bool mayBePayload =
+        m_payloads != nullptr && m_payloads->mayDecode(*m_record, sideOf(isKey)) && !isPlainText(content.bytes);
+    if (const auto decoded = mayBePayload ? visitPayload(isKey, {}, visit) : std::nullopt) {
         return *decoded;
     }
     return content.isNull ? visit({nullptr, {}}) : visit({asText(content.bytes), {}});
@@ -71,7 +105,7 @@ std::optional<bool> RecordContent::visitPayload(bool isKey, std::span<const Path
     }
     bool hasEnough = false;
     const auto take = [&](std::string_view json) { return hasEnough = visitJsonValue(json, visit); };
-    if (!m_payloads->visitPath(*m_record, isKey ? RecordSide::Key : RecordSide::Value, steps, take)) {
+    if (!m_payloads->visitPath(*m_record, sideOf(isKey), steps, take)) {
         return std::nullopt;
     }
     return hasEnough;

@@ -1,8 +1,7 @@
 #pragma once
 
 #include "core/records/record_view.h"
-#include "core/value/filter/filter_path.h"
-#include "core/value/filter/filter_value.h"
+#include "core/value/filter/filter.h"
 
 namespace brokerscope {
 
@@ -17,10 +16,12 @@ public:
 
     bool visitKey(const FieldVisitor& visit) const;
     bool visitValue(const FieldVisitor& visit) const;
-    bool visitHeaders(const FieldVisitor& visit) const;  // as name:value
+    bool visitHeaders(const FieldVisitor& visit) const;  // as name:value, and as name:number (headerNumber)
     bool visitText(const FieldVisitor& visit) const;     // all three
     // The values at a path that begins with key or value.
     bool visitPath(const FilterPath& path, const FieldVisitor& visit) const;
+    // As FieldSource::mayPass(), for such a path.
+    bool mayPass(const FilterTest& test) const;
 
 private:
     bool visitSide(bool isKey, const FieldVisitor& visit) const;

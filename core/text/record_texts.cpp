@@ -5,6 +5,7 @@
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
 #include "core/records/compression/byte_pieces.h"
+#include "core/records/header_number.h"
 #include "core/value/json_object.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
@@ -361,6 +362,7 @@ void appendRecordLine(std::string& out, const RecordView& record, std::string_vi
             appendHeaderKey(out, header.key);
             out += ": ";
             appendReadable(out, header.value, take);
+            out += headerNumberSuffix(header.value.bytes);
             if (take) {
                 take(out);
             }

@@ -1,5 +1,6 @@
 #include "ui/inspector/record_full_text.h"
 
+#include "core/records/header_number.h"
 #include "core/storage/history/record_phrase.h"
 #include "core/text/payload_text.h"
 #include "core/text/topic_record_text.h"
@@ -65,6 +66,7 @@ QString headersInFull(const RecordView& record) {
     for (RecordHeaderView header; shown < kMostShownHeaders && headers.next(header); ++shown) {
         text += QStringLiteral("\n%1 · %2")
                     .arg(utf8(asBytes(header.key)), contentInFull(header.value, RecordText::Text, QLatin1Char(' ')));
+        text += QString::fromStdString(headerNumberSuffix(header.value.bytes));
     }
     if (shown < record.headersCount) {
         text += FullRecord::tr("\n… %1 not shown")

@@ -25,21 +25,21 @@ OffsetsText::OffsetsText(const CommandContext& context, const OffsetsPrinting& p
     , m_texts(context.registry(), context.choice(), context.limits, context.readable())
     , m_current(m_texts.reader(), context.limits)
     , m_topic(*m_texts.reader().topic(m_printing.decodedAs))
-    , m_flat(m_texts, m_topic, context.limits, context.readable())
+    , m_flat(m_texts.reader(), m_topic, context.limits, context.readable())
     , m_reader(context.limits)
-    , m_filter(m_printing.filter,
-               {&context.registry(), m_printing.topic, m_printing.decodedAs, context.limits, {}, m_nameOf},
-               {.decodedAs = m_printing.decodedAs,
-                .nameOf = m_nameOf,
-                .choice = context.choice(),
-                .limits = context.limits,
-                .hasInfo = m_printing.decodedAs == kShareStateTopic})
-    , m_infoWriter({m_texts.reader(), m_topic, m_nameOf, context.limits}) {}
+    , m_infoWriter({m_texts.reader(), m_topic, m_nameOf, context.limits}) {
+    if (!m_printing.filter.isEmpty()) {
+        const TopicRowContext rows{
+            &context.registry(), m_printing.topic, m_printing.decodedAs, context.limits, {}, m_nameOf};
+        m_filter.emplace(m_printing.filter, rows, context.choice(), m_printing.decodedAs == kShareStateTopic);
+    }
+}
 
 template <typename Take>
 void OffsetsText::forEachRecord(const TopicEntry& entry, Take take) {
     m_infoWriter.beginBatch(entry.partition, isAtLogStart(entry));
-    for (m_reader.open(entry.entry); !isEnough() && m_reader.next();) {
+    m_recordNumber = 0;
+    for (m_reader.open(entry.entry); !isEnough() && m_reader.next(); ++m_recordNumber) {
         const RecordView& record = m_reader.record();
         if (record.offset >= entry.first && record.offset < entry.end) {
             take(record);
@@ -55,7 +55,12 @@ std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std
     }
     m_partition = entry.partition;
     m_checkpoint = entry.checkpoint;
-    m_filter.open(entry.partition, entry.entry);
+    if (m_filter) {
+        m_filter->open(entry.partition, entry.entry);
+        if (m_filter->canSkipEntry() && decided == 0 && !m_printing.hasInfo()) {
+            return 0;
+        }
+    }
     std::uint64_t printed = 0;
     forEachRecord(entry, [&](const RecordView& record) {
         if (m_printing.hasInfo()) {
@@ -63,7 +68,7 @@ std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std
         }
         if (m_reader.header().isControl()) {
             appendMarker(record, std::exchange(decided, 0));
-        } else if (m_filter.matches(record.offset) && appendData(record)) {
+        } else if ((!m_filter || m_filter->matches(m_recordNumber)) && appendData(record)) {
             ++printed;
         }
         spill(out);
@@ -335,7 +340,7 @@ const ControlText& OffsetsText::controlOf(const RecordView& record) {
 
 // A marker decides commits that were printed: what was not asked for is not decided here.
 void OffsetsText::appendMarker(const RecordView& record, std::uint64_t decided) {
-    const bool isFound = !m_filter.isEmpty() && m_filter.matches(record.offset);
+    const bool isFound = m_filter && m_filter->matches(m_recordNumber);
     if (m_printing.isChoosing() && decided == 0 && !isFound) {
         return;
     }

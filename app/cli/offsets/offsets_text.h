@@ -9,7 +9,7 @@
 #include "core/text/records/flat_record_text.h"
 #include "core/text/records/record_info.h"
 #include "core/text/topic_record_text.h"
-#include "core/workbench/topics/entry_filter.h"
+#include "core/workbench/topics/record_filter.h"
 
 #include <array>
 #include <cstdint>
@@ -116,7 +116,8 @@ private:
     const InternalTopicFacts& m_topic;
     FlatRecordText m_flat;
     RecordReader m_reader;
-    EntryFilter m_filter;
+    std::optional<RecordFilter> m_filter;
+    std::size_t m_recordNumber = 0;  // of the current record, within its entry
     RecordInfoWriter m_infoWriter;
     std::string_view m_info;  // of the current record
     const std::string* m_markerGroup = nullptr;

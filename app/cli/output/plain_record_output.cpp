@@ -50,7 +50,7 @@ bool PlainRecordOutput::beginEntry(std::int32_t partition, const BatchEntry& ent
     }
     const std::uint64_t faults = m_filter->faults();
     const bool wasIncomplete = isFilterIncomplete();
-    m_admitted = m_filter->matches(partition, entry);
+    const bool hasMatch = m_filter->open(partition, entry);
     if (m_filter->schemaProblem()) {
         noteMissingSchema(*m_filter->schemaProblem());
     }
@@ -61,7 +61,7 @@ bool PlainRecordOutput::beginEntry(std::int32_t partition, const BatchEntry& ent
         m_context.payloads->addProblem("warning: some records are malformed, and a filter sees only what was read of "
                                        "them. --filter faulty lists them");
     }
-    return !m_admitted.empty();
+    return hasMatch;
 }
 
 void PlainRecordOutput::noteMissingSchema(const Diagnostic& problem) {

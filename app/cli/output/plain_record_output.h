@@ -6,7 +6,6 @@
 #include "core/text/records/record_format.h"
 #include "core/workbench/topics/record_filter.h"
 
-#include <algorithm>
 #include <set>
 
 namespace brokerscope {
@@ -19,7 +18,9 @@ public:
 
     // Before the records of each entry. False: the filter admits none of them.
     bool beginEntry(std::int32_t partition, const BatchEntry& entry);
-    bool admits(std::int64_t number) const { return !m_filter || std::ranges::binary_search(m_admitted, number); }
+    bool admits(std::int64_t number) const { return !m_filter || m_filter->matches(static_cast<std::size_t>(number)); }
+    // Whether reading the entry would neither print nor report anything.
+    bool canSkipEntry() const { return m_filter && m_filter->canSkipEntry(); }
     // Whether the filter could not be evaluated for a record, for want of its schema.
     bool isFilterIncomplete() const { return m_filter && m_filter->lackedSchema(); }
 
@@ -38,7 +39,6 @@ private:
     std::string m_topic;
     RecordPayloads m_payloads;
     std::optional<RecordFilter> m_filter;
-    std::vector<std::uint32_t> m_admitted;
     std::set<std::vector<std::string>> m_missing;
 };
 

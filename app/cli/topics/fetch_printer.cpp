@@ -150,6 +150,11 @@ bool FetchPrinter::beginBatch(const FetchPiece& piece, const BatchEntry& entry, 
 }
 
 bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) {
+    m_plain->beginEntry(piece.partition, entry);
+    worsen(m_plain->isFilterIncomplete() ? kDataError : kDone);
+    if (m_plain->canSkipEntry()) {
+        return true;
+    }
     if (const auto crc = checkCrc(entry)) {
         if (const auto remark = crc->remark(0)) {
             tellRemark(piece, entry, *remark);
@@ -157,8 +162,6 @@ bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) 
     }
     bool goesOn = true;
     std::int64_t number = 0;
-    m_plain->beginEntry(piece.partition, entry);
-    worsen(m_plain->isFilterIncomplete() ? kDataError : kDone);
     for (m_reader.open(entry); goesOn && m_reader.next();) {
         const RecordView& record = m_reader.record();
         const bool isWanted = record.offset >= piece.firstOffset && record.offset < piece.endOffset;

@@ -3,6 +3,7 @@
 #include <cctype>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 namespace brokerscope {
 
@@ -13,15 +14,18 @@ public:
     explicit JsonWalker(PayloadWalk& walk) : m_walk(walk) {}
 
     bool document() {
-        skip(kBlanks);
+        skip(isBlank);
         const bool isRead = value({}, m_walk.at);
-        skip(kBlanks);
+        skip(isBlank);
         return isRead;
     }
 
 private:
-    static constexpr std::string_view kBlanks = " \t\r\n";
-    static constexpr std::string_view kDigits = "0123456789";
+    static bool isBlank(std::uint8_t byte) {
+        return byte <= ' ' && (byte == ' ' || byte == '\t' || byte == '\r' || byte == '\n');
+    }
+    static bool isDigit(std::uint8_t byte) { return byte >= '0' && byte <= '9'; }
+    static bool isPlainInString(std::uint8_t byte) { return byte >= ' ' && byte != '"' && byte != '\\'; }
 
     std::string_view rest() const { return asText(m_walk.bytes).substr(m_walk.at); }
     std::string_view since(std::size_t from) const { return asText(m_walk.bytes).substr(from, m_walk.at - from); }
@@ -31,10 +35,20 @@ private:
             fmt::format("invalid JSON: expected {}{}", what, rest().empty() ? ", but the bytes end" : ""), m_walk.at);
     }
 
-    bool skip(std::string_view characters) {
-        const std::size_t count = std::min(rest().find_first_not_of(characters), rest().size());
-        m_walk.at += count;
-        return count > 0;
+    template <typename Predicate>
+    bool skip(Predicate isSkipped) {
+        const ByteView bytes = m_walk.bytes;
+        std::size_t at = m_walk.at;
+        while (at < bytes.size() && isSkipped(bytes[at])) {
+            ++at;
+        }
+        return std::exchange(m_walk.at, at) != at;
+    }
+
+    bool take(char token) {
+        const bool isThere = m_walk.at < m_walk.bytes.size() && static_cast<char>(m_walk.bytes[m_walk.at]) == token;
+        m_walk.at += isThere ? 1 : 0;
+        return isThere;
     }
 
     bool take(std::string_view token) {
@@ -43,19 +57,20 @@ private:
         return isThere;
     }
 
-    bool punctuation(std::string_view token) {
-        skip(kBlanks);
+    bool punctuation(char token) {
+        skip(isBlank);
         return take(token);
     }
 
     bool string(std::string_view& content) {
         const std::size_t from = m_walk.at - 1;
         bool hasEscape = false;
-        for (; !take("\""); ++m_walk.at) {
-            hasEscape = take("\\") || hasEscape;
+        for (skip(isPlainInString); !take('"'); skip(isPlainInString)) {
+            hasEscape = take('\\') || hasEscape;
             if (rest().empty() || m_walk.bytes[m_walk.at] < ' ') {
                 return expected("a closing quote");
             }
+            ++m_walk.at;
         }
         content = since(from).substr(1, m_walk.at - from - 2);
         if (!hasEscape) {
@@ -70,38 +85,38 @@ private:
     }
 
     bool number() {
-        take("-");
-        if (!take("0") && !skip(kDigits)) {
+        take('-');
+        if (!take('0') && !skip(isDigit)) {
             return expected("a value");
         }
-        if (take(".") && !skip(kDigits)) {
+        if (take('.') && !skip(isDigit)) {
             return expected("a digit");
         }
-        if (take("e") || take("E")) {
-            std::ignore = take("+") || take("-");
-            return skip(kDigits) || expected("a digit");
+        if (take('e') || take('E')) {
+            std::ignore = take('+') || take('-');
+            return skip(isDigit) || expected("a digit");
         }
         return true;
     }
 
     bool member(bool hasName) {
-        skip(kBlanks);
+        skip(isBlank);
         const std::size_t from = m_walk.at;
         std::string_view name;
-        if (hasName && !((take("\"") || expected("a name in quotes")) && string(name) &&
-                         (punctuation(":") || expected("\":\"")))) {
+        if (hasName &&
+            !((take('"') || expected("a name in quotes")) && string(name) && (punctuation(':') || expected("\":\"")))) {
             return false;
         }
-        skip(kBlanks);
+        skip(isBlank);
         return value(name, from);
     }
 
     bool container(bool isObject) {
         m_walk.top().kind = isObject ? PayloadKind::Object : PayloadKind::Array;
         m_walk.top().type = isObject ? "object" : "array";
-        const std::string_view closing = isObject ? "}" : "]";
+        const char closing = isObject ? '}' : ']';
         for (bool isFirst = true; !punctuation(closing); isFirst = false) {
-            if (!(isFirst || take(",") || expected(fmt::format(R"("," or "{}")", closing))) || !member(isObject)) {
+            if (!(isFirst || take(',') || expected(fmt::format(R"("," or "{}")", closing))) || !member(isObject)) {
                 return false;
             }
         }
@@ -113,23 +128,30 @@ private:
             return false;
         }
         const std::size_t first = m_walk.at;
-        if (const bool isObject = take("{"); isObject || take("[")) {
+        if (const bool isObject = take('{'); isObject || take('[')) {
             return container(isObject);
         }
         PayloadNode& node = m_walk.top();
-        node.type = take("\"")                      ? "string"
-                    : take("null")                  ? "null"
-                    : take("true") || take("false") ? "boolean"
-                                                    : "number";
-        std::string_view content;
-        if ((node.type == "string" && !string(content)) || (node.type == "number" && !number())) {
-            return false;
-        }
-        if (node.type == "string") {
+        if (take('"')) {
+            node.type = "string";
+            std::string_view content;
+            if (!string(content)) {
+                return false;
+            }
             m_walk.appendText(asBytes(content));
-        } else {
-            m_walk.text += since(first);
+            return m_walk.close();
         }
+        if (take("null")) {
+            node.type = "null";
+        } else if (take("true") || take("false")) {
+            node.type = "boolean";
+        } else {
+            node.type = "number";
+            if (!number()) {
+                return false;
+            }
+        }
+        m_walk.text += since(first);
         return m_walk.close();
     }
 

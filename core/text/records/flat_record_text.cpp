@@ -189,9 +189,9 @@ void FlatRecordText::Part::appendLines(std::string& out, const ReadableOptions& 
     }
 }
 
-FlatRecordText::FlatRecordText(const TopicRecordText& texts, const InternalTopicFacts& topic, const Limits& limits,
+FlatRecordText::FlatRecordText(const TopicRecordReader& reader, const InternalTopicFacts& topic, const Limits& limits,
                                const ReadableOptions& options)
-    : m_texts(texts), m_topic(topic), m_limits(limits), m_options(options) {}
+    : m_reader(reader), m_topic(topic), m_limits(limits), m_options(options) {}
 
 FlatRecordText::~FlatRecordText() = default;
 
@@ -238,7 +238,7 @@ bool FlatRecordText::read(const RecordView& view) {
     auto known = m_shapes.find(id);
     if (known == m_shapes.end()) {
         // With a diagnostic, this record may have a variant's layout that the next one lacks.
-        const TopicRecord first = m_texts.reader().read(m_topic, view.key, view.value);
+        const TopicRecord first = m_reader.read(m_topic, view.key, view.value);
         if (!first.remarks.empty() || m_shapes.size() == kMaxFlatShapes) {
             return false;
         }
@@ -298,6 +298,46 @@ void FlatRecordText::appendMembers(std::string& out) {
 void FlatRecordText::appendTrees(std::string& out) {
     m_shape->key.appendLines(out, m_options);
     m_shape->value.appendLines(out, m_options);
+}
+
+bool FlatRecordText::appendSummary(std::string& out, std::size_t maxBytes, std::size_t maxStringBytes) {
+    Part& value = m_shape->value;
+    const std::size_t start = out.size();
+    for (FlatField& field : std::span(value.fields).first(value.layout.root->fields.size())) {
+        if (out.size() - start >= maxBytes) {
+            break;
+        }
+        if (field.layout->type == FieldType::String && field.content.size() > maxStringBytes) {
+            out.resize(start);
+            return false;
+        }
+        if (field.line.empty()) {
+            value.makeLine(field, m_options);
+        }
+        if (out.size() > start) {
+            out += " \u00b7 ";
+        }
+        out.append(field.layout->spec->jsonName).append(1, ' ');
+        out.append(field.line, field.label.size(), field.line.size() - field.label.size() - 1);
+    }
+    return true;
+}
+
+bool FlatRecordText::visitFields(bool isKey, const std::function<bool(const LeafValue&)>& visit) const {
+    const Part& part = isKey ? m_shape->key : m_shape->value;
+    return std::ranges::any_of(std::span(part.fields).first(part.count), [&](const FlatField& field) {
+        LeafValue leaf;
+        leaf.field = field.layout;
+        leaf.integer = field.integer;
+        leaf.content = asBytes(field.content);
+        leaf.version = part.layout.version;
+        if (field.layout->type == FieldType::String) {
+            leaf.kind = NodeKind::String;
+        } else if (field.layout->type == FieldType::Uuid) {
+            leaf.kind = NodeKind::Uuid;
+        }
+        return visit(leaf);
+    });
 }
 
 }  // namespace brokerscope

@@ -2,8 +2,10 @@
 
 #include "core/storage/history/record_phrase.h"
 #include "core/text/topic_record_text.h"
+#include "core/value/leaf_value.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -15,7 +17,7 @@ namespace brokerscope {
 // uuids and short printable ASCII strings, no secrets, and no diagnostics. Borrows its arguments. Not thread safe.
 class FlatRecordText {
 public:
-    FlatRecordText(const TopicRecordText& texts, const InternalTopicFacts& topic, const Limits& limits,
+    FlatRecordText(const TopicRecordReader& reader, const InternalTopicFacts& topic, const Limits& limits,
                    const ReadableOptions& options);
     ~FlatRecordText();
     FlatRecordText(const FlatRecordText&) = delete;
@@ -33,6 +35,10 @@ public:
     void appendMembers(std::string& out);
     // As TopicRecordText::writeTrees() at depth 1; each line ends with \n.
     void appendTrees(std::string& out);
+    // The text of valueSummary(). False, with nothing appended: a string has more than `maxStringBytes`.
+    bool appendSummary(std::string& out, std::size_t maxBytes, std::size_t maxStringBytes);
+    // The fields on the wire of the key or the value, until `visit` returns true; returns whether it did.
+    bool visitFields(bool isKey, const std::function<bool(const LeafValue&)>& visit) const;
 
 private:
     struct Part;
@@ -41,7 +47,7 @@ private:
     std::unique_ptr<Shape> newShape(const TopicRecord& record) const;
     void readPhrase();
 
-    const TopicRecordText& m_texts;
+    const TopicRecordReader& m_reader;
     const InternalTopicFacts& m_topic;
     const Limits& m_limits;
     ReadableOptions m_options;

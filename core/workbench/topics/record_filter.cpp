@@ -1,24 +1,43 @@
 #include "core/workbench/topics/record_filter.h"
 
+#include "core/workbench/topics/topic_scan.h"
+
 namespace brokerscope {
 
-RecordFilter::RecordFilter(Filter filter, const TopicRowContext& context)
+RecordFilter::RecordFilter(Filter filter, const TopicRowContext& context, const SchemaChoice& choice, bool hasInfo)
     : m_filter(std::move(filter))
-    , m_rows(*context.registry, {.decodedAs = context.decodedAs,
-                                 .limits = context.limits,
-                                 .topic = context.topic,
-                                 .payloads = context.payloads})
-    , m_fields(context) {}
+    , m_fields(context)
+    , m_rows(*context.registry,
+             {.decodedAs = context.decodedAs,
+              .nameOf = context.nameOf,
+              .choice = choice,
+              .limits = context.limits,
+              .topic = context.topic,
+              .payloads = context.payloads,
+              .hasInfo = hasInfo},
+             notingScan()) {}
 
-std::vector<std::uint32_t> RecordFilter::matches(std::int32_t partition, const BatchEntry& entry) {
-    m_rows.add(partition, entry, {std::make_shared<const ByteBuffer>(entry.bytes.begin(), entry.bytes.end()), nullptr});
-    const SharedTopicPiece chunk = m_rows.take();
-    std::vector<std::uint32_t> numbers = matchingRows(m_filter, *chunk, m_fields);
-    m_fields.forgetPieces();
-    for (std::uint32_t& number : numbers) {
-        number = chunk->rows[number].record;
+// A search that notes the matches and keeps no row.
+TopicScan RecordFilter::notingScan() {
+    TopicScan scan;
+    scan.matches = [this](PendingRow& row) {
+        m_fields.setRow(row);
+        if (m_filter.matches(m_fields)) {
+            m_matches.resize(m_fields.row().record);
+            m_matches.push_back(true);
+        }
+        return false;
+    };
+    return scan;
+}
+
+bool RecordFilter::open(std::int32_t partition, const BatchEntry& entry) {
+    m_matches.clear();
+    m_rows.add(partition, entry, {});
+    if (m_rows.waiting() > 0) {
+        m_rows.take();  // a search keeps corrupt batches
     }
-    return numbers;
+    return !m_matches.empty();
 }
 
 }  // namespace brokerscope

@@ -3,24 +3,35 @@
 #include "core/workbench/topics/topic_row_builder.h"
 #include "core/workbench/topics/topic_row_fields.h"
 
+#include <vector>
+
 namespace brokerscope {
 
-// A filter of parseRowFilter() for readers that have batches and no rows. Not thread safe.
+// A filter of parseRowFilter() for readers that have batches and want no rows. Not thread safe.
 class RecordFilter {
 public:
-    RecordFilter(Filter filter, const TopicRowContext& context);
+    // `hasInfo`: see TopicRowOptions.
+    RecordFilter(Filter filter, const TopicRowContext& context, const SchemaChoice& choice = {}, bool hasInfo = false);
 
-    // The numbers, from 0 and ascending, of the entry's records that match.
-    std::vector<std::uint32_t> matches(std::int32_t partition, const BatchEntry& entry);
-    // Of all records so far, also those that do not match.
+    // Tests the records of an entry; those of a partition come in their order. False: none matches.
+    bool open(std::int32_t partition, const BatchEntry& entry);
+    // Whether the entry's record with this number, from 0, matches.
+    bool matches(std::size_t number) const { return number < m_matches.size() && m_matches[number]; }
+    // Whether the entry has no match, and nothing else to report either.
+    bool canSkipEntry() const { return m_matches.empty() && m_rows.wasEntryClean(); }
+
+    // Of all that the filter has looked at so far, also in records that do not match.
     const std::optional<Diagnostic>& schemaProblem() const { return m_rows.schemaProblem(); }
     std::uint64_t faults() const { return m_rows.faults(); }
     bool lackedSchema() const { return m_fields.lackedSchema(); }  // so it may have missed records
 
 private:
+    TopicScan notingScan();
+
     Filter m_filter;
-    TopicRowBuilder m_rows;
     TopicRowFields m_fields;
+    std::vector<bool> m_matches;  // up to the last match
+    TopicRowBuilder m_rows;
 };
 
 }  // namespace brokerscope

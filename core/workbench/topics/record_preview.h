@@ -12,6 +12,9 @@ namespace brokerscope {
 // that says so in quotes (distinctText).
 std::string recordPreview(const NullableBytes& content, std::size_t most);
 
+// False: that preview has `word`, in any case, only if the bytes have it too. True says nothing.
+bool previewMayAddWord(const NullableBytes& content, std::size_t most, std::string_view word);
+
 // isPlainText() of core/base/strings/text_scan.h; of bytes that were cut the last character may be broken.
 bool isPlainText(ByteView bytes, bool isCut);
 

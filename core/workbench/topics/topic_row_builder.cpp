@@ -1,13 +1,9 @@
 #include "core/workbench/topics/topic_row_builder.h"
 
 #include "core/investigation/topic_files/offset_distance.h"
-#include "core/records/batch_crc.h"
 #include "core/records/control_record.h"
-#include "core/records/masked_batch.h"
-#include "core/text/payload_text.h"
 #include "core/text/records/record_info.h"
-#include "core/text/value_summary.h"
-#include "core/workbench/topics/record_preview.h"
+#include "core/workbench/topics/pending_row.h"
 #include "core/workbench/topics/topic_scan.h"
 
 #include <algorithm>
@@ -15,13 +11,6 @@
 
 namespace brokerscope {
 namespace {
-
-constexpr std::size_t kMostKey = 96;     // bytes of a key that a list shows
-constexpr std::size_t kMostValue = 192;  // of a value
-
-bool hasError(const std::vector<Diagnostic>& remarks) {
-    return std::ranges::any_of(remarks, [](const Diagnostic& one) { return one.severity == Severity::Error; });
-}
 
 // Of a message that holds others, that of the last one is known, and of the first one not yet.
 TopicBatch headOf(std::int32_t partition, const BatchEntry& entry) {
@@ -62,10 +51,6 @@ std::uint64_t recordCountOf(const BatchEntry& entry) {
     return static_cast<std::uint64_t>(std::max(BatchHeader::read(entry.bytes).recordsCount, 0));
 }
 
-std::int32_t contentSize(const NullableBytes& content) {
-    return content.isNull ? -1 : static_cast<std::int32_t>(content.bytes.size());
-}
-
 }  // namespace
 
 TopicRowBuilder::TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions options)
@@ -74,22 +59,22 @@ TopicRowBuilder::TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions
 TopicRowBuilder::TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions options, TopicScan scan)
     : m_options(std::move(options))
     , m_reader(registry, m_options.choice)
-    , m_topic(m_reader.topic(m_options.decodedAs))
     , m_entry(m_options.limits)
-    , m_decoder(std::make_shared<PayloadDecoder>(m_options.payloads, m_options.topic, m_options.limits, m_lookups))
-    , m_payload(std::make_shared<Payload>())
+    , m_row(std::make_shared<PendingRow>(m_reader, m_options, m_lookups))
     , m_scanner(std::make_shared<TopicScanner>(std::move(scan))) {
-    m_readable.registry = &registry;
-    m_readable.mask = true;
-    m_readable.longest = 40;
-    if (m_topic != nullptr && m_options.hasInfo) {
-        m_info = std::make_shared<RecordInfoWriter>(
-            RecordInfoContext{m_reader, *m_topic, m_options.nameOf, m_options.limits});
+    if (const InternalTopicFacts* topic = m_reader.topic(m_options.decodedAs); topic != nullptr && m_options.hasInfo) {
+        m_info =
+            std::make_shared<RecordInfoWriter>(RecordInfoContext{m_reader, *topic, m_options.nameOf, m_options.limits});
     }
-    m_piece->typeNames.emplace_back();
+    m_row->setChunk(*m_piece);
+}
+
+const std::optional<Diagnostic>& TopicRowBuilder::schemaProblem() const {
+    return m_row->schemaProblem();
 }
 
 void TopicRowBuilder::add(std::int32_t partition, const BatchEntry& entry, BatchPlace place, const WantedRows& wanted) {
+    m_wasEntryClean = false;
     if (entry.kind != EntryKind::Batch && entry.kind != EntryKind::Message) {
         m_faults += entry.kind == EntryKind::Partial ? 0 : 1;
         return;
@@ -121,7 +106,6 @@ bool TopicRowBuilder::isChunkFull() const {
 
 void TopicRowBuilder::addBatch(TopicBatch batch, const BatchEntry& entry, const WantedRows& wanted, bool isOutside) {
     const std::int32_t partition = batch.partition;
-    const std::size_t firstText = m_piece->texts.size();
     // A marker may be among the offsets that were not captured, so the next one need not end the same transaction.
     if (const auto last = m_lastOffsets.find(partition); batch.place.origin != BatchOrigin::Log &&
                                                          last != m_lastOffsets.end() &&
@@ -142,7 +126,7 @@ void TopicRowBuilder::addBatch(TopicBatch batch, const BatchEntry& entry, const 
     if (isKept) {
         keepBatch(std::move(batch), entry);
         if (m_scanner->scan().isSearch()) {
-            m_scanner->narrowLastBatch(*m_piece, firstText, entry.bytes);
+            m_scanner->finishLastBatch(*m_piece, entry.bytes);
         }
     }
 }
@@ -152,6 +136,7 @@ bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const
     std::uint32_t number = 0;
     bool hasSkipped = false;
     m_lastRead = batch.lastOffset;
+    m_row->beginBatch(batch, entry);
     const bool isOpen = m_entry.open(entry);
     for (; isOpen && m_entry.next(); ++number) {
         const RecordView& record = m_entry.record();
@@ -168,15 +153,15 @@ bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const
             if (batch.isCut) {
                 break;
             }
-            addRow(batch, record, number);
+            hasSkipped = !addRow(batch, record, number) || hasSkipped;
         } else if (batch.isControl) {
             endTransaction(batch, record);
         }
     }
     batch.records = number;
-    const auto crc = checkCrc(entry);
-    const bool isBroken = hasError(m_entry.takeRemarks()) || (crc && !crc->isGood());
-    batch.isFaulty = (!isOpen || batch.isCut || isBroken) && !maskedBatchNote(entry.bytes, 0);
+    const std::vector<Diagnostic> diagnostics = m_entry.takeRemarks();
+    batch.isFaulty = batch.isCut || isFaultyEntry(entry, isOpen, diagnostics);
+    m_wasEntryClean = isOpen && !batch.isFaulty && diagnostics.empty();
     const std::int64_t others = offsetsBetween(batch.baseOffset, offsetAfter(batch.lastOffset));
     const bool isCounted = entry.kind == EntryKind::Batch && isOpen && !batch.isFaulty;
     batch.missingWithin = isCounted ? std::max<std::int64_t>(others - (std::int64_t{number} - 1), 0) : 0;
@@ -209,28 +194,27 @@ void TopicRowBuilder::noteTransaction(TopicBatch& batch, const BatchHeader& head
     batch.transaction = at->second.number;
 }
 
-void TopicRowBuilder::addRow(TopicBatch& batch, const RecordView& record, std::uint32_t number) {
-    TopicRow row;
-    row.offset = record.offset;
-    row.timestamp = record.timestamp;
-    row.batch = static_cast<std::uint32_t>(m_piece->batches.size());
-    row.record = number;
-    row.keySize = contentSize(record.key);
-    row.valueSize = contentSize(record.value);
-    row.isFaulty = record.isBroken;
+// False: a search does not want it.
+bool TopicRowBuilder::addRow(TopicBatch& batch, const RecordView& record, std::uint32_t number) {
+    m_row->begin(record, number);
+    TopicRow& row = m_row->row();
     if (batch.isControl) {
         describeControl(row, batch, record);
-    } else if (m_topic != nullptr) {
-        describeInternal(row, record);
-    } else {
-        describeOrdinary(row, record);
     }
     if (m_info != nullptr) {
         addInfo(row, batch, record);
     }
+    const bool isMatch = m_scanner->admits(*m_row);
+    if (isMatch) {
+        m_row->describeAll();
+        m_piece->rows.push_back(row);
+        ++batch.rows;
+    } else {
+        m_row->discard();
+        ++m_records;
+    }
     m_faults += row.isFaulty ? 1 : 0;
-    m_piece->rows.push_back(row);
-    ++batch.rows;
+    return isMatch;
 }
 
 // Later rows show previous values and owners, which this record may set.
@@ -243,12 +227,12 @@ void TopicRowBuilder::skipRow(const TopicBatch& batch, const RecordView& record)
 
 void TopicRowBuilder::addInfo(TopicRow& row, const TopicBatch& batch, const RecordView& record) {
     const RecordInfo& info = m_info->describe(batch.partition, m_entry.header(), record);
-    row.info = keep(info.text);
+    row.info = m_row->store(info.text);
     row.isOrdinaryCommit = info.isOrdinaryCommit;
     row.isBackwardCommit = info.isBackwardCommit;
     row.roundOffset = info.roundOffset;
     if (batch.isControl) {
-        row.group = keep(info.markerGroup);
+        row.group = m_row->store(info.markerGroup);
     }
 }
 
@@ -256,24 +240,24 @@ void TopicRowBuilder::describeControl(TopicRow& row, TopicBatch& batch, const Re
     const auto control = readControlRecord(record);
     if (!control) {
         row.isFaulty = true;
-        row.about = keep(control.error().text());
+        row.about = m_row->store(control.error().text());
         return;
     }
     row.typeId = control->type;
-    row.typeName = keepType(control->name.empty() ? fmt::format("control {}", control->type) : control->name);
+    row.typeName = m_row->storeType(control->name.empty() ? fmt::format("control {}", control->type) : control->name);
     if (!control->isMarker()) {
         return;
     }
     const auto transaction = ended(batch, control->type);
     if (!transaction) {
-        row.about = keep(fmt::format("producer {}: no records of its transaction were read", batch.producerId));
+        row.about = m_row->store(fmt::format("producer {}: no records of its transaction were read", batch.producerId));
         return;
     }
-    row.about = keep(fmt::format("producer {}: {} {} from offset {}", batch.producerId,
-                                 control->type == ControlRecord::kCommit ? "commits" : "aborts",
-                                 transaction->records == 1 ? std::string("1 record")
-                                                           : fmt::format("{} records", transaction->records),
-                                 transaction->firstOffset));
+    row.about = m_row->store(fmt::format("producer {}: {} {} from offset {}", batch.producerId,
+                                         control->type == ControlRecord::kCommit ? "commits" : "aborts",
+                                         transaction->records == 1 ? std::string("1 record")
+                                                                   : fmt::format("{} records", transaction->records),
+                                         transaction->firstOffset));
 }
 
 // By a marker that is no row.
@@ -297,73 +281,12 @@ std::optional<UndecidedTransaction> TopicRowBuilder::ended(TopicBatch& batch, st
     return transaction;
 }
 
-void TopicRowBuilder::describeInternal(TopicRow& row, const RecordView& record) {
-    const TopicRecord read = m_reader.read(*m_topic, record.key, record.value);
-    const RecordPhrase phrase = phraseOf(read, record, m_options.nameOf, m_options.limits);
-    row.typeId = read.type.value_or(-1);
-    row.typeName = keepType(!read.type          ? std::string("no record type")
-                            : read.name.empty() ? fmt::format("unknown {}", *read.type)
-                                                : read.name);
-    row.isTombstone = read.isTombstone;
-    ValueSummary value = valueSummary(m_reader, read, record.value, m_readable, m_options.limits, kMostValue);
-    if (value.text.empty()) {
-        value.text = recordPreview(record.value, kMostValue);
-    }
-    row.isFaulty = row.isFaulty || hasError(read.remarks) || value.isMalformed;
-    row.about = keep(phrase.text.empty() ? recordPreview(record.key, kMostKey) : phrase.text);
-    const std::string meaning = tombstoneMeaning(read, phrase);
-    row.says = keep(!read.isTombstone ? std::move(value.text) : meaning.empty() ? "deleted" : "deleted: " + meaning);
-    if (const std::string* group = phrase.group()) {
-        row.group = keep(*group);
-    }
-    if (const std::string* member = phrase.field("memberId")) {
-        row.member = keep(*member);
-    }
-}
-
-void TopicRowBuilder::describeOrdinary(TopicRow& row, const RecordView& record) {
-    row.isTombstone = record.value.isNull && !record.key.isNull;
-    row.about = describeContent(row, record, true);
-    row.says = describeContent(row, isSessionKey(record) ? withMaskedValue(record) : record, false);
-}
-
-PieceText TopicRowBuilder::describeContent(TopicRow& row, const RecordView& record, bool isKey) {
-    if (!m_decoder->mayDecode(record) ||
-        !m_decoder->decode(record, isKey ? RecordSide::Key : RecordSide::Value, *m_payload, false)) {
-        return keep(recordPreview(isKey ? record.key : record.value, isKey ? kMostKey : kMostValue));
-    }
-    if (const Diagnostic* problem = schemaProblemOf(*m_payload);
-        problem != nullptr && !m_schemaProblem && !m_lookups.isCancelled()) {
-        m_schemaProblem = *problem;
-    }
-    row.isFaulty = row.isFaulty || m_payload->error() != nullptr;
-    return keep(payloadPreview(*m_payload, isKey ? kMostKey : kMostValue));
-}
-
-PieceText TopicRowBuilder::keep(std::string_view text) {
-    const PieceText kept{static_cast<std::uint32_t>(m_piece->texts.size()), static_cast<std::uint32_t>(text.size())};
-    m_piece->texts += text;
-    return kept;
-}
-
-std::uint32_t TopicRowBuilder::keepType(std::string_view name) {
-    const auto known = m_types.find(name);
-    if (known != m_types.end()) {
-        return known->second;
-    }
-    const auto number = static_cast<std::uint32_t>(m_piece->typeNames.size());
-    m_piece->typeNames.emplace_back(name);
-    m_types.emplace(name, number);
-    return number;
-}
-
 SharedTopicPiece TopicRowBuilder::take() {
     if (m_info != nullptr) {
         m_piece->resets = m_info->takeResets();
     }
-    m_types.clear();
     auto next = std::make_shared<TopicPiece>();
-    next->typeNames.emplace_back();
+    m_row->setChunk(*next);
     return std::exchange(m_piece, std::move(next));
 }
 

@@ -4,7 +4,6 @@
 #include "core/records/record_reader.h"
 #include "core/storage/history/record_phrase.h"
 #include "core/storage/layouts/topic_record_reader.h"
-#include "core/text/readable_value.h"
 #include "core/workbench/topics/topic_piece.h"
 
 #include <limits>
@@ -16,10 +15,9 @@
 
 namespace brokerscope {
 
-class PayloadDecoder;
+class PendingRow;
 class RecordInfoWriter;
 class TopicScanner;
-struct Payload;
 struct PayloadSettings;
 struct TopicScan;
 
@@ -53,8 +51,8 @@ struct UndecidedTransaction {
     std::uint64_t records = 0;
 };
 
-// Makes rows out of batches, those of each partition in the order of their offsets. Builds two small trees for a record
-// of an internal topic. Borrows the registry. Not thread safe.
+// Makes rows out of batches, those of each partition in the order of their offsets. Borrows the registry. Not thread
+// safe.
 class TopicRowBuilder {
 public:
     TopicRowBuilder(const SchemaRegistry& registry, TopicRowOptions options);
@@ -71,11 +69,13 @@ public:
     std::uint64_t records() const { return m_records; }  // so far, as are the others; matches or not
     std::uint64_t bytes() const { return m_bytes; }
     std::uint64_t faults() const { return m_faults; }  // records and batches that are broken
+    // Whether the last add() read its entry to the end, with a good checksum and without any diagnostic.
+    bool wasEntryClean() const { return m_wasEntryClean; }
     // The one with the lowest offset; nothing: none is open.
     std::optional<UndecidedTransaction> oldestOpen(std::int32_t partition) const;
 
     // The first reason why a schema is missing; a note if there is no source of schemas.
-    const std::optional<Diagnostic>& schemaProblem() const { return m_schemaProblem; }
+    const std::optional<Diagnostic>& schemaProblem() const;
     // From any thread: add() stops waiting for schemas.
     void cancelLookups() { m_lookups.cancel(); }
 
@@ -84,31 +84,21 @@ private:
     bool readRows(TopicBatch& batch, const BatchEntry& entry, const WantedRows& wanted);
     void keepBatch(TopicBatch batch, const BatchEntry& entry);
     void noteTransaction(TopicBatch& batch, const BatchHeader& header);
-    void addRow(TopicBatch& batch, const RecordView& record, std::uint32_t number);
+    bool addRow(TopicBatch& batch, const RecordView& record, std::uint32_t number);
     void skipRow(const TopicBatch& batch, const RecordView& record);
     void describeControl(TopicRow& row, TopicBatch& batch, const RecordView& record);
     void endTransaction(TopicBatch& batch, const RecordView& record);
     std::optional<UndecidedTransaction> ended(TopicBatch& batch, std::int16_t controlType);
-    void describeInternal(TopicRow& row, const RecordView& record);
     void addInfo(TopicRow& row, const TopicBatch& batch, const RecordView& record);
-    void describeOrdinary(TopicRow& row, const RecordView& record);
-    PieceText describeContent(TopicRow& row, const RecordView& record, bool isKey);
-    PieceText keep(std::string_view text);
-    std::uint32_t keepType(std::string_view name);
 
-    ReadableOptions m_readable;
     TopicRowOptions m_options;
     TopicRecordReader m_reader;
-    const InternalTopicFacts* m_topic;  // null: an ordinary topic
     RecordReader m_entry;
     CancelToken m_lookups;
-    std::shared_ptr<PayloadDecoder> m_decoder;
-    std::shared_ptr<Payload> m_payload;
+    std::shared_ptr<PendingRow> m_row;
     std::shared_ptr<RecordInfoWriter> m_info;  // null: rows have no info
     std::shared_ptr<TopicScanner> m_scanner;
-    std::optional<Diagnostic> m_schemaProblem;
     std::shared_ptr<TopicPiece> m_piece = std::make_shared<TopicPiece>();
-    std::map<std::string, std::uint32_t, std::less<>> m_types;                     // of the piece
     std::map<std::pair<std::int32_t, std::int64_t>, UndecidedTransaction> m_open;  // by partition and producer
     std::map<std::int32_t, std::int64_t> m_lastOffsets;                            // by partition
     TransactionNumber m_transactions = 0;
@@ -116,6 +106,7 @@ private:
     std::uint64_t m_records = 0;
     std::uint64_t m_bytes = 0;
     std::uint64_t m_faults = 0;
+    bool m_wasEntryClean = false;
 };
 
 }  // namespace brokerscope

@@ -4,6 +4,7 @@
 #include "core/payloads/payload_decoder.h"
 #include "core/records/record_trees.h"
 #include "core/value/filter/path_values.h"
+#include "core/workbench/topics/pending_row.h"
 
 #include <algorithm>
 #include <array>
@@ -14,9 +15,13 @@ namespace {
 using Fields = const TopicRowFields&;
 using Visitor = const FieldVisitor&;
 
+// What a test has to look at, cheapest first.
+enum class RowPart : std::uint8_t { Position, Key, Value };
+
 struct RowColumn {
     const char* name;
     FilterKind kind;
+    RowPart part;
     const char* about;
     void (*visit)(Fields, Visitor);
 };
@@ -27,78 +32,87 @@ void visitPieceText(Fields fields, PieceText text, Visitor visit) {
     }
 }
 
-const TopicBatch& batchOf(Fields fields) {
-    return fields.piece().batchOf(fields.row());
+const TopicRow& rowWithSubject(Fields fields) {
+    return fields.rowAfter(&PendingRow::describeSubject);
+}
+
+void visitRowType(Fields fields, Visitor visit) {
+    const TopicRow& row = rowWithSubject(fields);
+    if (row.typeId >= 0 && !visit({std::string_view(fields.piece().typeOf(row)), {}})) {
+        visit({std::string_view(std::to_string(row.typeId)), {}});
+    }
+}
+
+void visitRowAbout(Fields fields, Visitor visit) {
+    visitPieceText(fields, fields.rowAfter(&PendingRow::describeKey).about, visit);
+}
+
+void visitRowSays(Fields fields, Visitor visit) {
+    if (fields.row().info.size == 0 || !visit({fields.piece().text(fields.row().info), {}})) {
+        visitPieceText(fields, fields.rowAfter(&PendingRow::describeValue).says, visit);
+    }
 }
 
 constexpr std::array kRowColumns{
-    RowColumn{"partition", FilterKind::Integer, "partition number",
+    RowColumn{"partition", FilterKind::Integer, RowPart::Position, "partition number",
               [](Fields f, Visitor v) {
-                  v({std::int64_t{batchOf(f).partition}, {}});
+                  v({std::int64_t{f.batch().partition}, {}});
               }},
-    RowColumn{"offset", FilterKind::Integer, "record offset",
+    RowColumn{"offset", FilterKind::Integer, RowPart::Position, "record offset",
               [](Fields f, Visitor v) {
                   v({f.row().offset, {}});
               }},
-    RowColumn{"time", FilterKind::Time, "record timestamp",
+    RowColumn{"time", FilterKind::Time, RowPart::Position, "record timestamp",
               [](Fields f, Visitor v) {
                   if (f.row().timestamp >= 0) {
                       v({f.row().timestamp, {}});
                   }
               }},
-    RowColumn{"type", FilterKind::Text, "record type of an internal topic, or of a control record",
-              [](Fields f, Visitor v) {
-                  const std::string number = std::to_string(f.row().typeId);
-                  if (f.row().typeId >= 0 && !v({std::string_view(f.piece().typeOf(f.row())), {}})) {
-                      v({std::string_view(number), {}});
-                  }
-              }},
-    RowColumn{"group", FilterKind::Text, "group that the record refers to",
-              [](Fields f, Visitor v) { visitPieceText(f, f.row().group, v); }},
-    RowColumn{"topic", FilterKind::Text, "topic that the record refers to",
+    RowColumn{"type", FilterKind::Text, RowPart::Key, "record type of an internal topic, or of a control record",
+              visitRowType},
+    RowColumn{"group", FilterKind::Text, RowPart::Key, "group that the record refers to",
+              [](Fields f, Visitor v) { visitPieceText(f, rowWithSubject(f).group, v); }},
+    RowColumn{"topic", FilterKind::Text, RowPart::Key, "topic that the record refers to",
               [](Fields f, Visitor v) { f.visitTopics(v); }},
-    RowColumn{"member", FilterKind::Text, "member that the record refers to",
-              [](Fields f, Visitor v) { visitPieceText(f, f.row().member, v); }},
-    RowColumn{"about", FilterKind::Text, "summary of the key",
-              [](Fields f, Visitor v) { visitPieceText(f, f.row().about, v); }},
-    RowColumn{"says", FilterKind::Text, "start of the value",
+    RowColumn{"member", FilterKind::Text, RowPart::Key, "member that the record refers to",
+              [](Fields f, Visitor v) { visitPieceText(f, rowWithSubject(f).member, v); }},
+    RowColumn{"about", FilterKind::Text, RowPart::Key, "summary of the key", visitRowAbout},
+    RowColumn{"says", FilterKind::Text, RowPart::Value, "start of the value", visitRowSays},
+    RowColumn{"tombstone", FilterKind::Flag, RowPart::Key, "the record deletes its key",
               [](Fields f, Visitor v) {
-                  if (f.row().info.size == 0 || !v({f.piece().text(f.row().info), {}})) {
-                      visitPieceText(f, f.row().says, v);
+                  v({rowWithSubject(f).isTombstone, {}});
+              }},
+    RowColumn{"control", FilterKind::Flag, RowPart::Position, "written by brokers, never delivered to consumers",
+              [](Fields f, Visitor v) {
+                  v({f.batch().isControl, {}});
+              }},
+    RowColumn{"transactional", FilterKind::Flag, RowPart::Position, "part of a transaction, or its marker",
+              [](Fields f, Visitor v) {
+                  v({f.batch().isTransactional, {}});
+              }},
+    RowColumn{"producer", FilterKind::Integer, RowPart::Position, "producer id",
+              [](Fields f, Visitor v) {
+                  if (f.batch().producerId >= 0) {
+                      v({f.batch().producerId, {}});
                   }
               }},
-    RowColumn{"tombstone", FilterKind::Flag, "the record deletes its key",
+    RowColumn{"faulty", FilterKind::Flag, RowPart::Value, "the record is malformed or its batch is corrupt",
               [](Fields f, Visitor v) {
-                  v({f.row().isTombstone, {}});
+                  v({f.isFaulty(), {}});
               }},
-    RowColumn{"control", FilterKind::Flag, "written by brokers, never delivered to consumers",
-              [](Fields f, Visitor v) {
-                  v({batchOf(f).isControl, {}});
-              }},
-    RowColumn{"transactional", FilterKind::Flag, "part of a transaction, or its marker",
-              [](Fields f, Visitor v) {
-                  v({batchOf(f).isTransactional, {}});
-              }},
-    RowColumn{"producer", FilterKind::Integer, "producer id",
-              [](Fields f, Visitor v) {
-                  if (batchOf(f).producerId >= 0) {
-                      v({batchOf(f).producerId, {}});
-                  }
-              }},
-    RowColumn{"faulty", FilterKind::Flag, "the record is malformed or its batch is corrupt",
-              [](Fields f, Visitor v) {
-                  v({f.row().isFaulty || batchOf(f).isFaulty, {}});
-              }},
-    RowColumn{"size", FilterKind::Size, "total size of key and value",
+    RowColumn{"size", FilterKind::Size, RowPart::Position, "total size of key and value",
               [](Fields f, Visitor v) {
                   v({std::int64_t{std::max(f.row().keySize, 0)} + std::max(f.row().valueSize, 0), {}});
               }},
-    RowColumn{"key", FilterKind::Text, "key as text", [](Fields f, Visitor v) { f.content().visitKey(v); }},
-    RowColumn{"value", FilterKind::Text, "value as text", [](Fields f, Visitor v) { f.content().visitValue(v); }},
-    RowColumn{"header", FilterKind::Text, "record headers, as name:value",
-              [](Fields f, Visitor v) { f.content().visitHeaders(v); }},
-    RowColumn{"text", FilterKind::Text, "key, value and headers",
-              [](Fields f, Visitor v) { f.content().visitText(v); }}};
+    RowColumn{"key", FilterKind::Text, RowPart::Key, "key as text",
+              [](Fields f, Visitor v) { f.visitContent(&RecordContent::visitKey, v); }},
+    RowColumn{"value", FilterKind::Text, RowPart::Value, "value as text",
+              [](Fields f, Visitor v) { f.visitContent(&RecordContent::visitValue, v); }},
+    RowColumn{"header", FilterKind::Text, RowPart::Key, "record headers, as name:value",
+              [](Fields f, Visitor v) { f.visitContent(&RecordContent::visitHeaders, v); }},
+    RowColumn{"text", FilterKind::Text, RowPart::Value, "key, value and headers",
+              [](Fields f, Visitor v) { f.visitContent(&RecordContent::visitText, v); }}};
+static_assert(std::string_view(kRowColumns.back().name) == "text");
 
 // Definitions of records mostly lack entity types.
 bool namesTopic(const FieldSpec& field) {
@@ -106,13 +120,17 @@ bool namesTopic(const FieldSpec& field) {
     return field.entityType == "topicName" || std::ranges::find(kNames, field.jsonName) != kNames.end();
 }
 
-bool visitTopicsBelow(const NodeRef& node, const TopicNameOf& nameOf, Visitor visit) {
-    if (node.kind() == NodeKind::String && node.field() != nullptr && namesTopic(*node.field()->spec)) {
-        return visit({asText(node.content()), {}});
+bool visitTopicLeaf(const LeafValue& leaf, const TopicNameOf& nameOf, Visitor visit) {
+    if (leaf.kind == NodeKind::String && leaf.field != nullptr && namesTopic(*leaf.field->spec)) {
+        return visit({asText(leaf.content), {}});
     }
-    if (node.kind() == NodeKind::Uuid && nameOf && !node.isUnread()) {
-        const auto name = nameOf(Uuid::fromBytes(node.content()));
-        return name && visit({std::string_view(*name), {}});
+    const auto name = leaf.kind == NodeKind::Uuid && nameOf ? nameOf(Uuid::fromBytes(leaf.content)) : std::nullopt;
+    return name && visit({std::string_view(*name), {}});
+}
+
+bool visitTopicsBelow(const NodeRef& node, const TopicNameOf& nameOf, Visitor visit) {
+    if (const auto leaf = leafOf(node)) {
+        return visitTopicLeaf(*leaf, nameOf, visit);
     }
     for (std::size_t i = 0; i < node.childCount(); ++i) {
         if (visitTopicsBelow(node.child(i), nameOf, visit)) {
@@ -138,6 +156,16 @@ const FilterPath* wrongPath(const FilterNode& node) {
     return isPath && !isOfRecord(node.test.path) ? &node.test.path : nullptr;
 }
 
+int rowTestCost(const FilterNode& node) {
+    RowPart part = RowPart::Value;
+    if (node.kind == FilterNode::Kind::Test && node.test.column) {
+        part = kRowColumns.at(*node.test.column).part;
+    } else if (node.kind == FilterNode::Kind::Test && node.test.path.steps.front().name == "key") {
+        part = RowPart::Key;
+    }
+    return static_cast<int>(part);
+}
+
 }  // namespace
 
 FilterVocabulary topicRowVocabulary(const ZoneOffset& zone) {
@@ -154,6 +182,9 @@ Result<Filter> parseRowFilter(std::string_view text, const TopicRowContext& cont
     auto filter = Filter::parse(text, topicRowVocabulary(context.zone));
     const FilterPath* wrong = filter && filter->root() != nullptr ? wrongPath(*filter->root()) : nullptr;
     if (wrong == nullptr) {
+        if (filter) {
+            filter->orderTests(rowTestCost);
+        }
         return filter;
     }
     const std::string name = wrong->toString();
@@ -186,43 +217,124 @@ TopicRowFields::TopicRowFields(TopicRowContext context)
     , m_reader(*m_context.registry)
     , m_topic(m_reader.topic(m_context.decodedAs))
     , m_cursor(m_context.limits)
-    , m_payloads(std::make_shared<PayloadDecoder>(m_context.payloads, m_context.topic, m_context.limits)) {}
-
-RecordContent TopicRowFields::content() const {
-    return {record(), m_topic == nullptr && !batchOf(*this).isControl ? m_payloads.get() : nullptr};
+    , m_payloads(std::make_unique<PayloadDecoder>(m_context.payloads, m_context.topic, m_context.limits)) {
+    if (m_topic != nullptr) {
+        m_flat = std::make_unique<FlatRecordText>(m_reader, *m_topic, m_context.limits, ReadableOptions{.longest = 0});
+    }
 }
 
-bool TopicRowFields::lackedSchema() const {
-    return m_payloads->lackedSchema();
-}
+TopicRowFields::~TopicRowFields() = default;
 
 void TopicRowFields::setRow(const TopicPiece& piece, const TopicRow& row) {
     m_piece = &piece;
+    m_batch = &piece.batchOf(row);
     m_row = &row;
+    m_pending = nullptr;
+}
+
+void TopicRowFields::setRow(PendingRow& row) {
+    m_piece = &row.chunk();
+    m_batch = &row.batch();
+    m_row = &row.row();
+    m_pending = &row;
+}
+
+const TopicRow& TopicRowFields::rowAfter(void (PendingRow::*describe)()) const {
+    if (m_pending != nullptr) {
+        (m_pending->*describe)();
+    }
+    return *m_row;
+}
+
+const RecordView* TopicRowFields::record() const {
+    return m_pending != nullptr ? &m_pending->record() : m_cursor.record(*m_piece, *m_row);
+}
+
+bool TopicRowFields::isFaulty() const {
+    return rowAfter(&PendingRow::describeAll).isFaulty ||
+           (m_pending != nullptr ? m_pending->isBatchFaulty() : m_batch->isFaulty);
+}
+
+PayloadDecoder& TopicRowFields::payloads() const {
+    return m_pending != nullptr ? m_pending->payloads() : *m_payloads;
+}
+
+RecordContent TopicRowFields::content() const {
+    return {record(), m_topic == nullptr && !m_batch->isControl ? &payloads() : nullptr};
+}
+
+// The reading counts a payload that the filter could not read whole, whether it matches or not.
+void TopicRowFields::notePayloadProblems() const {
+    m_lackedSchema = m_lackedSchema || payloads().lackedSchema();
+    if (payloads().takeHadDiagnostics()) {
+        rowAfter(&PendingRow::describeAll);
+    }
+}
+
+void TopicRowFields::visitContent(bool (RecordContent::*visitPart)(const FieldVisitor&) const,
+                                  const FieldVisitor& visit) const {
+    (content().*visitPart)(visit);
+    notePayloadProblems();
 }
 
 void TopicRowFields::visitColumn(std::size_t column, const FieldVisitor& visit) const {
     kRowColumns.at(column).visit(*this, visit);
 }
 
+void TopicRowFields::visitTexts(std::span<const std::size_t> columns, std::string_view word,
+                                const FieldVisitor& visit) const {
+    if (m_topic != nullptr || m_batch->isControl) {
+        // The last column, `text`, only repeats others.
+        FieldSource::visitTexts(columns.first(columns.size() - 1), word, visit);
+        return;
+    }
+    const bool hasEnough = content().visitText(visit);
+    notePayloadProblems();
+    if (!hasEnough && (m_pending == nullptr || m_pending->mayAddWord(RecordSide::Key, word))) {
+        visitRowAbout(*this, visit);
+    }
+    if (!hasEnough && (m_pending == nullptr || m_pending->mayAddWord(RecordSide::Value, word))) {
+        visitRowSays(*this, visit);
+    }
+}
+
+const FlatRecordText* TopicRowFields::flatRecord() const {
+    if (m_pending != nullptr) {
+        return m_pending->flat();
+    }
+    const RecordView* view = m_flat != nullptr && !m_batch->isControl ? record() : nullptr;
+    return view != nullptr && m_flat->read(*view) ? m_flat.get() : nullptr;
+}
+
 NodeRef TopicRowFields::fieldsOf(bool isKey) const {
     const RecordView* view = m_topic != nullptr ? record() : nullptr;
-    if (view == nullptr || batchOf(*this).isControl) {
+    if (view == nullptr || m_batch->isControl) {
         return {};
     }
     const TopicRecord read = m_reader.read(*m_topic, view->key, view->value);
     const TopicRecordPart& part = isKey ? read.key : read.value;
     const NullableBytes& content = isKey ? view->key : view->value;
     if (content.isNull || part.layout == nullptr) {
+        rowAfter(&PendingRow::describeSubject);  // so that the reading counts it, if it is malformed
         return {};
     }
     const auto bytes = std::make_shared<const ByteBuffer>(content.bytes.begin(), content.bytes.end());
     const auto tree = decodeWithin(part.layout, bytes, {BufferId::Main, part.fieldsAt, bytes->size() - part.fieldsAt},
                                    m_context.limits);
+    if (tree->hasErrors()) {
+        rowAfter(&PendingRow::describeAll);
+    }
     return NodeRef::root(tree);
 }
 
 void TopicRowFields::visitTopics(const FieldVisitor& visit) const {
+    if (const FlatRecordText* flat = flatRecord()) {
+        const auto visitField = [&](const LeafValue& leaf) { return visitTopicLeaf(leaf, m_context.nameOf, visit); };
+        if (!flat->visitFields(true, visitField)) {
+            flat->visitFields(false, visitField);
+        }
+        return;
+    }
     for (const bool isKey : {true, false}) {
         if (const NodeRef fields = fieldsOf(isKey);
             fields.isValid() && visitTopicsBelow(fields, m_context.nameOf, visit)) {
@@ -231,14 +343,28 @@ void TopicRowFields::visitTopics(const FieldVisitor& visit) const {
     }
 }
 
+bool TopicRowFields::mayPass(const FilterTest& test) const {
+    return m_topic != nullptr || !isOfRecord(test.path) || content().mayPass(test);
+}
+
 void TopicRowFields::visitPath(const FilterPath& path, const FieldVisitor& visit) const {
-    if (const NodeRef fields = isOfRecord(path) ? fieldsOf(path.steps.front().name == "key") : NodeRef();
-        fields.isValid()) {
+    if (!isOfRecord(path)) {
+        return;
+    }
+    const bool isKey = path.steps.front().name == "key";
+    if (const FlatRecordText* flat = flatRecord()) {
+        const auto visitField = [&](const LeafValue& leaf) {
+            return path.steps.size() == 2 && leaf.field->spec->jsonName == path.steps.back().name &&
+                   visitLeaf(leaf, m_context.registry, visit);
+        };
+        flat->visitFields(isKey, std::cref(visitField));
+    } else if (const NodeRef fields = fieldsOf(isKey); fields.isValid()) {
         FilterPath inner = path;
         inner.steps.erase(inner.steps.begin());
         visitPathValues(fields, inner, m_context.registry, visit);
-    } else if (isOfRecord(path)) {
+    } else {
         content().visitPath(path, visit);
+        notePayloadProblems();
     }
 }
 

@@ -16,7 +16,9 @@
 
 namespace brokerscope {
 
+class FlatRecordText;
 class PayloadDecoder;
+class PendingRow;
 struct PayloadSettings;
 
 // Whose rows a filter is asked of.
@@ -35,8 +37,8 @@ struct TopicRowContext {
 // the fields of key and value by their paths: key.topic:orders, value.members[].clientId~app.
 FilterVocabulary topicRowVocabulary(const ZoneOffset& zone = {});
 
-// A filter over such columns. Errors: as Filter::parse, and UnknownField for a path that begins with neither key nor
-// value.
+// A filter over such columns, with its cheap tests first. Errors: as Filter::parse, and UnknownField for a path that
+// begins with neither key nor value.
 Result<Filter> parseRowFilter(std::string_view text, const TopicRowContext& context);
 
 // A word that stands alone in the filter and names a column, so that it is not searched for; empty: there is none.
@@ -47,34 +49,54 @@ std::string bareColumnOf(const Filter& filter);
 class TopicRowFields : public FieldSource {
 public:
     explicit TopicRowFields(TopicRowContext context);
+    TopicRowFields(const TopicRowFields&) = delete;
+    TopicRowFields& operator=(const TopicRowFields&) = delete;
+    ~TopicRowFields() override;
 
     // Pieces outlive what is asked about them, or until forgetPieces().
     void setRow(const TopicPiece& piece, const TopicRow& row);
+    // Only the texts that a filter asks for are made.
+    void setRow(PendingRow& row);
     void forgetPieces() { m_cursor.forget(); }
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override;
     void visitPath(const FilterPath& path, const FieldVisitor& visit) const override;
+    void visitTexts(std::span<const std::size_t> columns, std::string_view word,
+                    const FieldVisitor& visit) const override;
+    bool mayPass(const FilterTest& test) const override;
 
     const TopicRowContext& context() const { return m_context; }
     const TopicPiece& piece() const { return *m_piece; }
+    const TopicBatch& batch() const { return *m_batch; }
     const TopicRow& row() const { return *m_row; }
-    const RecordView* record() const { return m_cursor.record(*m_piece, *m_row); }  // null: not there any more
+    // The row, after the given function has completed a part of a pending one.
+    const TopicRow& rowAfter(void (PendingRow::*describe)()) const;
+    const RecordView* record() const;  // null: not there any more
+    bool isFaulty() const;
 
     // Those that key and value of an internal topic's record name, by name or by a known id.
     void visitTopics(const FieldVisitor& visit) const;
-
-    RecordContent content() const;
+    void visitContent(bool (RecordContent::*visitPart)(const FieldVisitor&) const, const FieldVisitor& visit) const;
     // Whether any payload so far could not be visited for want of its schema.
-    bool lackedSchema() const;
+    bool lackedSchema() const { return m_lackedSchema; }
 
 private:
-    NodeRef fieldsOf(bool isKey) const;  // invalid: it has none
+    RecordContent content() const;
+    PayloadDecoder& payloads() const;
+    void notePayloadProblems() const;
+    const FlatRecordText* flatRecord() const;  // null: it needs trees
+    NodeRef fieldsOf(bool isKey) const;        // invalid: it has none
+
     TopicRowContext m_context;
     TopicRecordReader m_reader;
     const InternalTopicFacts* m_topic;
     const TopicPiece* m_piece = nullptr;
+    const TopicBatch* m_batch = nullptr;
     const TopicRow* m_row = nullptr;
+    PendingRow* m_pending = nullptr;  // null: the row is complete, and the next three read its record
     mutable TopicRecordCursor m_cursor;
-    std::shared_ptr<PayloadDecoder> m_payloads;
+    std::unique_ptr<PayloadDecoder> m_payloads;
+    std::unique_ptr<FlatRecordText> m_flat;
+    mutable bool m_lackedSchema = false;
 };
 
 // The rows of a piece that the filter lets through, by their numbers; where it is cancelled those found so far.

@@ -3,34 +3,11 @@
 #include "core/records/batch_crc.h"
 #include "core/storage/files/log_file_name.h"
 #include "core/storage/layouts/group_key.h"
+#include "core/workbench/topics/pending_row.h"
 
-#include <algorithm>
 #include <filesystem>
-#include <numeric>
 
 namespace brokerscope {
-namespace {
-
-// Leaves, of the rows from `firstRow` on and their texts, only those with the given ascending numbers.
-void retainRows(TopicPiece& chunk, std::uint32_t firstRow, std::size_t firstText,
-                const std::vector<std::uint32_t>& numbers) {
-    std::string texts;
-    std::size_t end = firstRow;
-    for (const std::uint32_t number : numbers) {
-        TopicRow row = chunk.rows[number];
-        for (PieceText* text : {&row.about, &row.says, &row.group, &row.member, &row.info}) {
-            const std::size_t start = firstText + texts.size();
-            texts += chunk.text(*text);
-            text->at = static_cast<std::uint32_t>(start);
-        }
-        chunk.rows[end++] = row;
-    }
-    chunk.rows.resize(end);
-    chunk.texts.resize(firstText);
-    chunk.texts += texts;
-}
-
-}  // namespace
 
 const TopicSegment* TopicScanner::segmentOf(std::int32_t partition, const BatchEntry& entry, const BatchPlace& place) {
     if (place.path == nullptr || place.origin != BatchOrigin::Log) {
@@ -68,32 +45,24 @@ bool TopicScanner::skips(const RecordView& record, bool isControl) const {
     return m_scan.group && !isKeyOfGroup(record.key.bytes, *m_scan.group);
 }
 
-std::vector<std::uint32_t> TopicScanner::matchesOf(const TopicPiece& chunk, const TopicBatch& batch) {
-    const bool endsMatchedTransaction = batch.isControl && m_transactions.erase(batch.transaction) > 0;
-    if (!endsMatchedTransaction) {
-        if (batch.rows == 0 || (batch.isControl && (m_scan.group || batch.lastOffset < m_scan.firstOffset))) {
-            return {};
+bool TopicScanner::admits(PendingRow& row) {
+    if (const TopicBatch& batch = row.batch(); batch.isControl) {
+        if (m_transactions.erase(batch.transaction) > 0) {
+            return true;
         }
-        if (m_scan.findRows) {
-            return m_scan.findRows(chunk, batch.firstRow);
+        if (m_scan.group || (m_scan.firstOffset > 0 && batch.lastOffset < m_scan.firstOffset)) {
+            return false;
         }
     }
-    std::vector<std::uint32_t> all(batch.rows);
-    std::iota(all.begin(), all.end(), batch.firstRow);
-    return all;
+    return !m_scan.matches || m_scan.matches(row);
 }
 
-void TopicScanner::narrowLastBatch(TopicPiece& chunk, std::size_t firstText, ByteView bytes) {
+void TopicScanner::finishLastBatch(TopicPiece& chunk, ByteView bytes) {
     TopicBatch& batch = chunk.batches.back();
-    const std::vector<std::uint32_t> matches = matchesOf(chunk, batch);
-    if (matches.size() != batch.rows) {
-        retainRows(chunk, batch.firstRow, firstText, matches);
-        batch.rows = static_cast<std::uint32_t>(matches.size());
-    }
     if (batch.place.bytes != nullptr) {
         chunk.bytes -= batch.size;
     }
-    if (matches.empty() && !batch.isFaulty) {
+    if (batch.rows == 0 && !batch.isFaulty) {
         if (batch.isControl && !chunk.decided.empty() && chunk.decided.back().number == batch.transaction) {
             chunk.decided.pop_back();
         }

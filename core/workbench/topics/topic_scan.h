@@ -23,13 +23,12 @@ struct TopicScan {
     // transactions, and corrupt batches.
     std::optional<std::string> group = {};  // of __consumer_offsets
     std::int64_t firstOffset = 0;           // earlier records only supply the previous values of later ones
-    // Returns the ascending numbers of the rows that match, among those from `firstRow` on.
-    std::function<std::vector<std::uint32_t>(const TopicPiece& chunk, std::uint32_t firstRow)> findRows = {};
+    std::function<bool(PendingRow&)> matches = {};
 
     std::uint64_t pauseAfterBytes = 0;  // the reading pauses once, unless it has caught up by then; 0: never
     std::size_t chunkRows = kDefaultChunkRows;
 
-    bool isSearch() const { return group || firstOffset > 0 || findRows; }
+    bool isSearch() const { return group || firstOffset > 0 || matches; }
 };
 
 // Applies a TopicScan for a TopicRowBuilder. Not thread safe.
@@ -44,13 +43,13 @@ public:
     bool takeEntry(std::int32_t partition, const BatchEntry& entry, const BatchPlace& place, const WantedRows& wanted);
     // Whether the record is certain not to match, by its offset and key alone.
     bool skips(const RecordView& record, bool isControl) const;
-    // Reduces the chunk's last batch to its matches and gives it a copy of its bytes, or removes it. Its texts start at
-    // `firstText`.
-    void narrowLastBatch(TopicPiece& chunk, std::size_t firstText, ByteView bytes);
+    // Whether a record that it does not skip gets a row.
+    bool admits(PendingRow& row);
+    // Gives the chunk's last batch a copy of its bytes, or removes it if it has no match.
+    void finishLastBatch(TopicPiece& chunk, ByteView bytes);
 
 private:
     const TopicSegment* segmentOf(std::int32_t partition, const BatchEntry& entry, const BatchPlace& place);
-    std::vector<std::uint32_t> matchesOf(const TopicPiece& chunk, const TopicBatch& batch);
 
     TopicScan m_scan;
     TopicSegment m_segment;                      // of the previous batch

@@ -19,14 +19,10 @@ namespace {
 constexpr std::uint64_t kMaxRowsAfterRecord = 50'000;
 constexpr std::uint64_t kMinChunksInLimit = 8;
 
-auto rowFinder(const Filter& filter, const TopicRowContext& context) {
-    return [filter, fields = std::make_shared<TopicRowFields>(context)](const TopicPiece& chunk, std::uint32_t first) {
-        std::vector<std::uint32_t> rows;
-        for (const RecordLines::Match& match : rowMatches(filter, chunk, *fields, {}, first)) {
-            rows.push_back(match.row);
-        }
-        fields->forgetPieces();
-        return rows;
+auto rowMatcher(const Filter& filter, const TopicRowContext& context) {
+    return [filter, fields = std::make_shared<TopicRowFields>(context)](PendingRow& row) {
+        fields->setRow(row);
+        return matchingOutcomes(filter, *fields) != 0;
     };
 }
 
@@ -89,7 +85,7 @@ TopicScan RecordFeed::makeScan() {
         scan.group = m_search.group.toStdString();
     }
     if (!m_search.text.isEmpty()) {
-        scan.findRows = rowFinder(m_search.filter, model.context());
+        scan.matches = rowMatcher(m_search.filter, model.context());
     }
     if (model.context().decodedAs == kOffsetsTopic) {
         const auto gaps = std::make_shared<LogGaps>(model.context().limits);

@@ -1,5 +1,7 @@
 #include "ui/pages/topics/topic_record_reading.h"
 
+#include "core/base/hex.h"
+#include "core/records/header_number.h"
 #include "core/records/record_trees.h"
 #include "core/storage/consumer_offsets/group_record_reader.h"
 #include "core/storage/consumer_offsets/group_type.h"
@@ -84,6 +86,15 @@ QString partText(const QString& name, const NullableBytes& content, RecordWritin
                : heading + QLatin1Char('\n') + plainOf(content.bytes, writing);
 }
 
+QString headerValueText(const NullableBytes& value) {
+    if (value.isNull) {
+        return QStringLiteral("null");
+    }
+    const std::string number = headerNumberSuffix(value.bytes);
+    return number.empty() ? plainOf(value.bytes, RecordWriting::Text)
+                          : QString::fromStdString("0x" + toHex(value.bytes) + number);
+}
+
 QString headersText(const RecordView& record) {
     QString text = countText(static_cast<std::uint64_t>(std::max(record.headersCount, 0)), RecordWords::tr("header"),
                              RecordWords::tr("headers"));
@@ -92,9 +103,7 @@ QString headersText(const RecordView& record) {
     for (RecordHeaderView header; shown < kMostHeaders && text.size() < kMostCharacters && headers.next(header);
          ++shown) {
         const QString key = fromBytes(asBytes(header.key));
-        text += QStringLiteral("\n%1: %2")
-                    .arg(key, header.value.isNull ? QStringLiteral("null")
-                                                  : plainOf(header.value.bytes, RecordWriting::Text));
+        text += QStringLiteral("\n%1: %2").arg(key, headerValueText(header.value));
     }
     if (shown < record.headersCount) {
         text += RecordWords::tr("\n… %1 not shown")

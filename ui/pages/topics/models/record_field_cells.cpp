@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/base/strings/text_scan.h"
 #include "core/payloads/formats/json_walker.h"
+#include "core/records/header_number.h"
 #include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>
@@ -19,6 +20,11 @@ QString cellValueText(ByteView bytes) {
     const QString text =
         isPlainText(bytes) ? QString::fromUtf8(asText(start)) : QString::fromStdString("0x" + toHex(start));
     return start.size() < bytes.size() ? text + u'…' : text;
+}
+
+QString headerCellText(const NullableBytes& value) {
+    return value.isNull ? QStringLiteral("null")
+                        : cellValueText(value.bytes) + QString::fromStdString(headerNumberSuffix(value.bytes));
 }
 
 QString filterValueText(const FilterValue& value) {
@@ -80,8 +86,7 @@ QStringList RecordFieldCells::read(const RecordField& field) {
     if (field.isHeader) {
         RecordHeaders headers(*record);
         for (RecordHeaderView header; headers.next(header);) {
-            if (header.key == field.name &&
-                add(header.value.isNull ? QStringLiteral("null") : cellValueText(header.value.bytes))) {
+            if (header.key == field.name && add(headerCellText(header.value))) {
                 break;
             }
         }

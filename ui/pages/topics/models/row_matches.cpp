@@ -2,49 +2,82 @@
 
 #include "ui/pages/topics/models/topic_words.h"
 
+#include <algorithm>
+#include <array>
+
 namespace brokerscope {
 namespace {
 
-class FieldsWithOutcome : public FieldSource {
+constexpr std::array kOutcomeStates{TransactionState::Pending, TransactionState::Committed, TransactionState::Aborted};
+
+class FieldsWithOutcomes : public FieldSource {
 public:
-    FieldsWithOutcome(const TopicRowFields& fields, TransactionState state)
-        : m_fields(fields), m_outcome(transactionWord(state).toStdString()) {}
+    FieldsWithOutcomes(const TopicRowFields& fields, std::span<const std::string> words)
+        : m_fields(fields), m_words(words) {}
 
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override {
-        static const FilterVocabulary kVocabulary = topicRowVocabulary();
-        if (kVocabulary.columns.at(column).name != "says" || !visit({std::string_view(m_outcome), {}})) {
+        static const auto kSays = topicRowVocabulary().columnIndex("says");
+        if (column != kSays || !visitWords(visit)) {
             m_fields.visitColumn(column, visit);
         }
     }
     void visitPath(const FilterPath& path, const FieldVisitor& visit) const override {
         m_fields.visitPath(path, visit);
     }
+    void visitTexts(std::span<const std::size_t> columns, std::string_view word,
+                    const FieldVisitor& visit) const override {
+        if (!visitWords(visit)) {
+            m_fields.visitTexts(columns, word, visit);
+        }
+    }
+    // Whether a test held because of an outcome.
+    bool wereWordsUsed() const { return m_wereWordsUsed; }
 
 private:
+    bool visitWords(const FieldVisitor& visit) const {
+        const bool hasEnough = std::ranges::any_of(m_words, [&](std::string_view word) { return visit({word, {}}); });
+        m_wereWordsUsed = m_wereWordsUsed || hasEnough;
+        return hasEnough;
+    }
+
     const TopicRowFields& m_fields;
-    std::string m_outcome;
+    std::span<const std::string> m_words;
+    mutable bool m_wereWordsUsed = false;
 };
 
+std::array<std::string, kOutcomeStates.size()> outcomeWords() {
+    std::array<std::string, kOutcomeStates.size()> words;
+    std::ranges::transform(kOutcomeStates, words.begin(),
+                           [](TransactionState state) { return transactionWord(state).toStdString(); });
+    return words;
+}
+
+}  // namespace
+
 RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowFields& fields) {
-    const TopicBatch& batch = fields.piece().batchOf(fields.row());
-    if (batch.transaction == 0 || fields.context().decodedAs.empty()) {
+    static const auto kWords = outcomeWords();
+    const TopicBatch& batch = fields.batch();
+    // The batch of a pending row has no transaction number yet.
+    const bool isInTransaction = batch.transaction != 0 || (batch.isTransactional && !batch.isControl);
+    if (!isInTransaction || fields.context().decodedAs.empty()) {
         return filter.matches(fields) ? RecordLines::kAnyOutcome : 0;
     }
+    const FieldsWithOutcomes withAll(fields, kWords);
+    const bool matchesWithAll = filter.matches(withAll);
     RecordLines::Outcomes outcomes = 0;
-    for (const auto state : {TransactionState::Pending, TransactionState::Committed, TransactionState::Aborted}) {
-        if (filter.matches(FieldsWithOutcome(fields, state))) {
-            outcomes |= RecordLines::bitOf(state);
+    for (std::size_t i = 0; i < kWords.size(); ++i) {
+        const FieldsWithOutcomes withOne(fields, std::span(kWords).subspan(i, 1));
+        if (withAll.wereWordsUsed() ? filter.matches(withOne) : matchesWithAll) {
+            outcomes |= RecordLines::bitOf(kOutcomeStates.at(i));
         }
     }
     return outcomes;
 }
 
-}  // namespace
-
 std::vector<RecordLines::Match> rowMatches(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
-                                           const CancelToken& cancel, std::uint32_t firstRow) {
+                                           const CancelToken& cancel) {
     std::vector<RecordLines::Match> found;
-    for (std::uint32_t row = firstRow; row < piece.rows.size() && !cancel.isCancelled(); ++row) {
+    for (std::uint32_t row = 0; row < piece.rows.size() && !cancel.isCancelled(); ++row) {
         fields.setRow(piece, piece.rows[row]);
         if (const RecordLines::Outcomes outcomes = matchingOutcomes(filter, fields); outcomes != 0) {
             found.push_back({row, outcomes});

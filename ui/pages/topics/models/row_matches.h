@@ -5,9 +5,12 @@
 
 namespace brokerscope {
 
-// As matchingRows(), but what an internal topic's row says includes the outcome of its transaction. The marker may not
-// have been read yet, so each outcome is tried. Any thread.
+// What an internal topic's row says includes the outcome of its transaction. The marker may not have been read yet, so
+// this returns the outcomes with which the row matches. Any thread.
+RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowFields& fields);
+
+// As matchingRows(), with those outcomes.
 std::vector<RecordLines::Match> rowMatches(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
-                                           const CancelToken& cancel, std::uint32_t firstRow = 0);
+                                           const CancelToken& cancel);
 
 }  // namespace brokerscope

@@ -1,6 +1,7 @@
 #include "core/text/records/flat_record_text.h"
 
 #include "core/base/hex.h"
+#include "core/text/value_summary.h"
 
 #include <gtest/gtest.h>
 
@@ -32,6 +33,11 @@ protected:
         EXPECT_EQ(flat.phrase().text, phraseOf(record, view).text);
         EXPECT_EQ(flat.phrase().fields, phraseOf(record, view).fields);
         EXPECT_EQ(flat.heading(), TopicRecordText::heading(record, flat.phrase().text));
+        for (const std::size_t maxBytes : {12U, 192U}) {
+            std::string summary;
+            EXPECT_TRUE(flat.appendSummary(summary, maxBytes, options.longest));
+            EXPECT_EQ(summary, valueSummary(texts.reader(), record, view.value, options, limits, maxBytes).text);
+        }
         return true;
     }
 
@@ -39,7 +45,7 @@ protected:
     const ReadableOptions options{&SchemaRegistry::embedded(), true};
     const TopicRecordText texts{SchemaRegistry::embedded(), {}, limits, options};
     const InternalTopicFacts& topic = *texts.reader().topicByWord("offsets");
-    FlatRecordText flat{texts, topic, limits, options};
+    FlatRecordText flat{texts.reader(), topic, limits, options};
     const ByteBuffer commitKey = *fromHex("000100016700017400000003");
     // v0, v1, v3, and v4 without and with a topic id.
     const std::vector<ByteBuffer> commitValues{
