@@ -13,6 +13,8 @@
 #           local broker, beside a plain fetch.
 #   browser N commits (10000000) on a local broker with compaction: processor time and memory of the window's overview and of its search
 #           for a quiet group, beside bscope offsets.
+#   search  words, fields, keys and headers in N JSON records (2000000) and N commits, in bscope and the window: processor time beside
+#           kcat with grep or jq, or beside our own listing.
 #   commits N offset commits (2000000) printed: from a segment beside DumpLogSegments, from a local broker beside the console consumer.
 #   transactions 2 M offset commits, 4 to a batch, printed: in transactions with their markers, beside the same without.
 #   produce N short lines (5000000) to one partition of a local broker, and 200 000 keyed lines to 600 and 3 000, beside kcat.
@@ -463,9 +465,9 @@ bench_browser() {
     --set log.cleaner.backoff.ms=1000 --set log.index.size.max.bytes=65536 --set transaction.max.timeout.ms=86400000
   local quiet offsets=(build/release/app/cli/bscope -b "$bootstrap" offsets) overview=(build/release/tests/bench/browser_bench "$bootstrap")
   quiet=$(/usr/bin/python3 tests/bench/fill_offsets.py "$bootstrap" "${records:-10000000}")
-  local answers=("${offsets[@]}" --answers) group=("${offsets[@]}" --group "$quiet" --oneline) search=("${overview[@]}" "$quiet")
+  local answers=("${offsets[@]}" --answers) group=("${offsets[@]}" --group "$quiet" --oneline) search=("${overview[@]}" __consumer_offsets "group:$quiet")
   # Both must have found the same before their times are worth anything.
-  [ "$("${group[@]}" | wc -l)" = "$("${search[@]}")" ] || fail "the window and bscope find different records of $quiet"
+  [ "$("${group[@]}" | wc -l)" = "$("${search[@]}" | cut -d " " -f 1)" ] || fail "the window and bscope find different records of $quiet"
   local busiest
   busiest=$("${answers[@]}" --format json | sed -n 's/.*"hottestCommitter","group":"\(view-counter\)".*"records":\([0-9]*\).*/\1 \2/p')
   [ "$("${overview[@]}" | grep '^view-counter ')" = "$busiest" ] || fail "the window's overview lacks '$busiest'"
@@ -473,6 +475,14 @@ bench_browser() {
   export BENCH_CLOCK=processor
   side_by_side "overview, processor time" overview answers window bscope 2>/dev/null
   side_by_side "a quiet group, processor time" search group window bscope 2>/dev/null
+}
+
+bench_search() {
+  build_targets bscope browser_bench
+  start_broker --set group.coordinator.append.linger.ms=0 --set num.partitions=6 --set auto.create.topics.enable=true \
+    --set log.cleaner.min.compaction.lag.ms=86400000 --set transaction.max.timeout.ms=86400000
+  /usr/bin/python3 tests/bench/fill_offsets.py "$bootstrap" "${records:=2000000}" >/dev/null
+  tests/bench/bench_search.py build/release/app/cli/bscope build/release/tests/bench/browser_bench "$bootstrap" "$records"
 }
 
 bench_lag() {
@@ -548,7 +558,7 @@ bench_avro() {
 }
 
 case $what in
-  assignors|avro|browser|commits|transactions|produce|bulk|startup|logdir|groups|memory|idle|diagnosis|producers|lag|remote|logs|growth|loglimit) "bench_$what" ;;
+  assignors|avro|browser|commits|transactions|produce|bulk|startup|logdir|groups|memory|idle|diagnosis|producers|lag|remote|logs|growth|loglimit|search) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

@@ -10,6 +10,7 @@ import shlex
 import statistics
 import sys
 import time
+from collections.abc import Callable
 from typing import NamedTuple
 
 MIN_PAIRS = 3
@@ -41,16 +42,20 @@ def summary(name: str, runs: list[Run]) -> str:
     return f"  {name:18} {seconds:8.4g} s {max(run.peak_mebibytes for run in runs):6.0f} MiB"
 
 
-def main(title: str, their_name: str, their_command: str, our_name: str, our_command: str) -> None:
+def compare(title: str, their_name: str, run_theirs: Callable[[], Run], our_name: str, run_ours: Callable[[], Run]) -> None:
     theirs: list[Run] = []
     ours: list[Run] = []
     deadline = time.monotonic() + ENOUGH_SECONDS
     while len(ours) < MIN_PAIRS or (len(ours) < MAX_PAIRS and time.monotonic() < deadline):
-        theirs.append(measure(their_command))
-        ours.append(measure(our_command))
+        theirs.append(run_theirs())
+        ours.append(run_ours())
     ratios = sorted(their.seconds / our.seconds for their, our in zip(theirs, ours, strict=True))
     print(title, summary(their_name, theirs), summary(our_name, ours), sep="\n")
     print(f"  ratio {statistics.median(ratios):.3g}, the median of {len(ratios)} pairs from {ratios[0]:.3g} to {ratios[-1]:.3g}")
+
+
+def main(title: str, their_name: str, their_command: str, our_name: str, our_command: str) -> None:
+    compare(title, their_name, lambda: measure(their_command), our_name, lambda: measure(our_command))
 
 
 if __name__ == "__main__":

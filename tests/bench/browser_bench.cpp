@@ -1,6 +1,6 @@
-// browser_bench BOOTSTRAP [GROUP]: connects the window and reads the overview of __consumer_offsets, or searches it for
-// a group. It prints what bscope must find too: the records of each group, or those of that one. For scripts/bench.sh
-// browser.
+// browser_bench BOOTSTRAP [TOPIC FILTER]: connects the window and reads the overview of __consumer_offsets, or searches
+// a whole topic. It prints what bscope must find too: the records of each group, or the number of matches. After that
+// number come the processor seconds of the search, and the peak memory in MiB. For scripts/bench.sh browser and search.
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/overview/offsets_overview_panel.h"
 #include "ui/pages/topics/overview/overview_tab.h"
@@ -14,7 +14,9 @@
 #include <QPushButton>
 #include <QTimer>
 
+#include <ctime>
 #include <iostream>
+#include <sys/resource.h>
 
 namespace brokerscope {
 namespace {
@@ -46,15 +48,23 @@ void readOverview(TopicsPage& page) {
     }
 }
 
-void searchGroup(TopicsPage& page, const QString& group) {
+void searchTopic(TopicsPage& page, const QString& filter) {
+    constexpr double kKibPerMib = 1024;
     const TopicRowsModel& rows = page.rows().model();
-    page.rows().setFilterText(QStringLiteral("group:") + group);
-    runUntil([&] { return rows.coverage().group == group && !page.isReading(); });
-    if (!rows.coverage().isWhole()) {
+    const auto isIdle = [&] { return !page.isReading() && rows.waitingCount() == 0; };
+    runUntil(isIdle);
+    const std::clock_t start = std::clock();
+    page.rows().setFilterText(filter);
+    runUntil(isIdle);
+    // A group's partition is searched first.
+    while (page.rows().filterBar().offer().isVisible()) {
         page.rows().filterBar().offer().click();
+        runUntil(isIdle);
     }
-    runUntil([&] { return !page.isReading() && rows.waitingCount() == 0; });
-    std::cout << rows.matchCount() << '\n';
+    rusage usage{};
+    getrusage(RUSAGE_SELF, &usage);
+    std::cout << rows.matchCount() << ' ' << static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC << ' '
+              << static_cast<double>(usage.ru_maxrss) / kKibPerMib << '\n';
 }
 
 }  // namespace
@@ -75,11 +85,11 @@ int main(int argc, char** argv) {
     window.connectAs(profile);
     window.showPage(Page::Topics);
     TopicsPage& page = window.topics();
-    runUntil([&] {
-        return page.links().chooseTopic(QStringLiteral("__consumer_offsets")) && page.picker().chosen()->bytes >= 0;
-    });
+    const QString topic = arguments.value(2, QStringLiteral("__consumer_offsets"));
+    runUntil([&] { return page.links().chooseTopic(topic) && page.picker().chosen()->bytes >= 0; });
     if (arguments.size() > 2) {
-        searchGroup(page, arguments.value(2));
+        page.tabs().setCurrent(TopicTabs::Tab::Records);
+        searchTopic(page, arguments.value(3));
     } else {
         readOverview(page);
     }
