@@ -22,7 +22,7 @@ core/requests/assertions core/requests/files core/requests/collections core/requ
 core/text/formats core/text core/text/reference core/text/records core/text/exchanges core/text/groups
 core/net/login core/net core/net/cluster core/net/fetch core/net/polling
 core/workbench/config core/workbench core/workbench/client core/workbench/connecting core/workbench/files core/workbench/topics
-    core/workbench/produce core/workbench/state core/workbench/groups core/workbench/comparison core/workbench/preview
+    core/workbench/sources core/workbench/produce core/workbench/state core/workbench/groups core/workbench/comparison core/workbench/preview
     core/workbench/collections core/workbench/recordings
 core/proxy
 ui/style

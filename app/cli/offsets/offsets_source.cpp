@@ -55,7 +55,7 @@ TakeTopicEntry OffsetsSource::ofPartition(const TakeTopicEntry& take) const {
 
 int OffsetsSource::read(const TakeTopicEntry& take, const std::function<void()>& idle) {
     if (isOfFiles()) {
-        return readTopicFiles(m_context, m_options.files, m_fetch.topic, ofPartition(take), {}, keepTopicNames());
+        return readTopicFiles(m_context, {m_fetch.topic, m_options.files, {}, keepTopicNames()}, ofPartition(take));
     }
     choosePartition();
     return readTopicOfBroker(m_context, *m_cluster, m_fetch, take, idle);
@@ -103,8 +103,9 @@ int OffsetsSource::readState(const StateMoment& moment, StateBeginning beginning
         progress.setWantedBytes(bytesOfState(moment, beginning));
     }
     const auto choose = [&](const FileTopic& files) { return segmentsOf(files, moment, beginning); };
-    return readTopicFiles(m_context, inOrderOfOffsets(m_options.files, m_context.limits), m_fetch.topic,
-                          ofPartition(takeCounted), choose, keepTopicNames());
+    return readTopicFiles(
+        m_context, {m_fetch.topic, inOrderOfOffsets(m_options.files, m_context.limits), choose, keepTopicNames()},
+        ofPartition(takeCounted));
 }
 
 const MetadataImage* OffsetsSource::fileMetadata() {

@@ -5,11 +5,10 @@
 #include "app/cli/support/payload_session.h"
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/fetch_printer.h"
-#include "app/cli/topics/fetch_run.h"
-#include "app/cli/topics/metadata_run.h"
-#include "core/records/batch_header.h"
+#include "app/cli/topics/topic_reading.h"
 #include "core/storage/files/topic_of_file.h"
 #include "core/workbench/connecting/isolation_setting.h"
+#include "core/workbench/sources/cluster_topic_source.h"
 
 #include <CLI/CLI.hpp>
 
@@ -95,42 +94,30 @@ Result<std::optional<IsolationLevel>> requestedIsolation(const CommandContext& c
     return isolationSetting(*context.clientConfig).map([](IsolationLevel level) { return std::optional(level); });
 }
 
-// The records of a snapshot have no offsets in the log, so they are left out.
-int fetchMetadataLog(const CommandContext& context, LiveCluster& cluster, const FetchOptions& fetch,
-                     const FetchTaker& taker) {
+int printTopic(const CommandContext& context, LiveCluster& cluster, const FetchOptions& fetch, TopicSource& source,
+               FetchPrinter& printer) {
     int status = kDone;
     bool hasNotedSnapshot = fetch.from != FetchFrom::Beginning;
-    const auto take = [&](const TopicEntry& entry) {
-        if (entry.checkpoint >= 0) {
+    const auto take = [&](const TopicChunk& chunk) {
+        // The records of a snapshot have no offsets in the log, so they are left out.
+        if (chunk.place.checkpoint >= 0) {
             if (!std::exchange(hasNotedSnapshot, true)) {
                 context.remark(fmt::format("bscope: the log starts at offset {}; `bscope offsets --topic {}` also "
                                            "reads the snapshot before it",
-                                           entry.checkpoint, kMetadataTopic));
+                                           chunk.place.checkpoint, kMetadataTopic));
             }
             return true;
         }
-        if (entry.first > entry.end) {
-            status = context.fail(
-                kDataError, fmt::format("{}-0: OFFSET_OUT_OF_RANGE: the log ends at {}", kMetadataTopic, entry.end));
+        if (fetch.topic == kMetadataTopic && chunk.firstOffset > chunk.highWatermark) {
+            status = context.fail(kDataError, fmt::format("{}-0: OFFSET_OUT_OF_RANGE: the log ends at {}",
+                                                          kMetadataTopic, chunk.highWatermark));
             return false;
         }
-        const BatchEntry& batch = entry.entry;
-        if (batch.kind == EntryKind::Batch &&
-            batch.offset + BatchHeader::read(batch.bytes).lastOffsetDelta < entry.first) {
-            return true;
-        }
-        FetchPiece piece;
-        piece.topic = fetch.topic;
-        piece.partition = entry.partition;
-        piece.records = batch.bytes;
-        piece.firstOffset = entry.first;
-        piece.endOffset = entry.end;
-        return taker.take(piece);
+        return printer.print(chunk);
     };
-    // The controller writes a NoOpRecord twice a second, so a follower is never idle: flush at each response.
-    const auto flush = [&taker](std::int64_t, std::int64_t) { taker.idle(); };
-    const int readStatus = runMetadata(context, cluster, fetch, take, taker.idle, flush, StateBeginning::WholeLog);
-    return std::max(readStatus, status);
+    const int readStatus = readChunks(context, cluster, fetch, source, take, [&printer] { printer.flush(); });
+    printer.finish();
+    return std::max({readStatus, status, printer.status()});
 }
 
 int runFetch(const CommandContext& context, const FetchCommandOptions& options) {
@@ -167,12 +154,8 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
     printing.isolation = fetch->isolation;
     printing.warnsOfTransactions = !*isolation && fetch->isolation == IsolationLevel::ReadUncommitted;
     FetchPrinter printer(context, std::move(printing));
-    const FetchTaker taker{[&printer](const FetchPiece& piece) { return printer.print(piece); },
-                           [&printer] { printer.flush(); }};
-    const int status = fetch->topic == kMetadataTopic ? fetchMetadataLog(context, cluster, *fetch, taker)
-                                                      : runFetch(context, cluster, *fetch, taker);
-    printer.finish();
-    return std::max(status, printer.status());
+    const auto source = clusterTopicSource(cluster.workbench(), context.registry(), *fetch, true, context.limits);
+    return printTopic(context, cluster, *fetch, *source, printer);
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 #include "app/cli/streams/text_stream.h"
 #include "app/cli/support/counted.h"
 #include "app/cli/support/payload_session.h"
-#include "app/cli/topics/fetch_run.h"
+#include "app/cli/topics/topic_reading.h"
 #include "core/base/saturated.h"
 #include "core/records/batch_crc.h"
 #include "core/records/committed_view.h"

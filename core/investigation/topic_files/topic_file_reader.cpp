@@ -99,6 +99,13 @@ void TopicFileReader::addStream(std::vector<std::string> captures) {
     m_sources.push_back({{}, std::move(captures)});
 }
 
+void TopicFileReader::addSegments(std::vector<TopicSegment> segments) {
+    for (const TopicSegment& segment : segments) {
+        m_size += segment.size;
+    }
+    m_sources.push_back({std::move(segments), {}});
+}
+
 void TopicFileReader::read(const std::vector<std::string>& paths) {
     for (const std::string& path : paths) {
         if (const auto added = addPath(path); !added && !isOver()) {
@@ -123,7 +130,7 @@ Result<void> TopicFileReader::addPath(const std::string& path) {
         return {};
     }
     Result<void> added = info->isFolder || isSegmentFile(path, limits()).value_or(false)
-                             ? addSegments(path)
+                             ? addTopicAt(path)
                              : refuseUnknownFile(path, limits());
     if (const auto captures = added ? std::vector<std::string>() : capturesInArchive(path, limits());
         !captures.empty()) {
@@ -136,7 +143,7 @@ Result<void> TopicFileReader::addPath(const std::string& path) {
     return added;
 }
 
-Result<void> TopicFileReader::addSegments(const std::string& path) {
+Result<void> TopicFileReader::addTopicAt(const std::string& path) {
     const auto listing = listFileTopics(path, m_options.cancel, limits());
     if (!listing) {
         return tl::unexpected(listing.error());
@@ -152,10 +159,7 @@ Result<void> TopicFileReader::addSegments(const std::string& path) {
             {path}, fileNote(fmt::format("not a partition folder of {}: reading it as partition {}", m_topic,
                                          topic->segments.empty() ? 0 : topic->segments.front().partition)));
     }
-    m_sources.push_back({m_sinks.choose ? m_sinks.choose(*topic) : topic->segments, {}});
-    for (const TopicSegment& segment : m_sources.back().segments) {
-        m_size += segment.size;
-    }
+    addSegments(m_sinks.choose ? m_sinks.choose(*topic) : topic->segments);
     return {};
 }
 

@@ -55,6 +55,8 @@ public:
 
     // Before read(): captures that are one stream whatever their names, or one recording. They are read first.
     void addStream(std::vector<std::string> captures);
+    // Before read(): these segments, in this order. They are read first too.
+    void addSegments(std::vector<TopicSegment> segments);
     void read(const std::vector<std::string>& paths);
 
     // During read(): the segment lists and capture streams that the paths stand for.
@@ -73,7 +75,7 @@ private:
     const Limits& limits() const { return m_options.capture.messageLimits; }
     bool isOver() const { return m_isEnough || m_options.cancel.isCancelled(); }
     Result<void> addPath(const std::string& path);
-    Result<void> addSegments(const std::string& path);
+    Result<void> addTopicAt(const std::string& path);
     void addCapture(const std::string& path);
     void readSegments(std::vector<TopicSegment> segments);
     void takePart(const TopicSegmentReader& reader, std::int64_t& nextOffset);

@@ -3,7 +3,7 @@
 #include "core/storage/consumer_offsets/group_topic_state.h"
 #include "core/storage/history/make_topic_state.h"
 #include "core/workbench/comparison/state_reads.h"
-#include "core/workbench/topics/batch_bytes.h"
+#include "core/workbench/files/piece_pace.h"
 #include "core/workbench/workbench.h"
 
 #include <algorithm>
@@ -104,25 +104,24 @@ Result<StateComparison> compareAllGroups(const BrokerAsking& asking, const Topic
 
 TopicReadingStatus foldSource(const BrokerAsking& asking, TopicSource& source, TopicStateFold& fold,
                               const std::function<void(int)>& tell) {
-    TopicRowBuilder builder(asking.registry, {.decodedAs = {}, .limits = asking.limits});
-    BatchBytes bytes;
     TopicReadingStatus status;
-    for (bool isMore = true; isMore && !isGivenUp(asking);) {
-        isMore = source.read(builder) != TopicSource::Step::End;
-        const SharedTopicPiece piece = builder.take();
-        for (const TopicBatch& batch : piece->batches) {
-            const auto stored = bytes.open(batch);
-            if (BatchEntry entry; stored && BatchIterator(*stored).next(entry)) {
-                isMore =
-                    fold.take({.partition = batch.partition, .entry = entry, .checkpoint = batch.place.checkpoint}) &&
-                    isMore;
-            }
-        }
+    const auto report = [&] {
         status = {};
         source.tell(status);
         tell(status.percent());
-    }
-    source.cancel();
+    };
+    PiecePace pace(1);
+    const auto goOn = [&] {
+        if (pace.isDue()) {
+            report();
+        }
+        return !isGivenUp(asking);
+    };
+    const auto take = [&](const TopicChunk& chunk) {
+        return forEachEntry(chunk, [&fold](const TopicEntry& entry) { return fold.take(entry); }) && goOn();
+    };
+    source.read({take, goOn});
+    report();
     fold.finish();
     return status;
 }

@@ -88,22 +88,25 @@ void TopicReading::run() {
     const TopicScan& scan = m_builder.scanner().scan();
     PiecePace pace(1);
     bool mayPause = scan.pauseAfterBytes > 0;
-    while (waitForRoom()) {
-        const TopicSource::Step step = m_source->read(m_builder);
-        if (step == TopicSource::Step::End) {
-            break;
-        }
+    const auto goOn = [&] {
         if (m_builder.scanner().hasEnded()) {
-            m_source->cancel();
-            break;
+            return false;
         }
-        if (pace.isDue() || step == TopicSource::Step::Nothing || m_builder.isChunkFull()) {
+        if (pace.isDue() || m_builder.isChunkFull()) {
             publish(false);
         }
         if (mayPause && m_builder.bytes() >= scan.pauseAfterBytes) {
             mayPause = false;
             pauseUnlessCaughtUp();
         }
+        return waitForRoom();
+    };
+    const auto take = [&](const TopicChunk& chunk) {
+        addRows(m_builder, chunk);
+        return goOn();
+    };
+    if (waitForRoom()) {
+        m_source->read({take, goOn});
     }
     publish(true);
 }

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "core/net/fetch/fetch_piece.h"
-#include "core/workbench/topics/topic_row_builder.h"
+#include "core/workbench/topics/topic_chunk.h"
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -54,23 +54,27 @@ struct TopicReadingStatus {
     bool isCaughtUp() const { return wanted > 0 && done >= wanted; }
 };
 
-// Where the batches of a topic come from: the fetch of a cluster, or segment files. Used by one thread but for
-// cancel().
+// What consumes a TopicSource. Both functions may block, and return false when nothing more is wanted.
+struct TopicSink {
+    std::function<bool(const TopicChunk&)> take;
+    std::function<bool()> idle = [] { return true; };  // before the source waits for a broker, and during a long wait
+};
+
+// Where the batches of a topic come from, for both programs: a cluster, files or a capture. The classes are in
+// core/workbench/sources. Used by one thread but for cancel().
 class TopicSource {
 public:
-    enum class Step : std::uint8_t {
-        Some,     // batches were added, more may be there
-        Nothing,  // none came in about a fifth of a second
-        End       // none will come
-    };
-
     virtual ~TopicSource() = default;
 
-    virtual Step read(TopicRowBuilder& builder) = 0;
-    // What it knows of the status; the rest is the reading's own.
+    // Yields each partition's batches in the order of their offsets. Call it once. Returns why the topic as a whole
+    // could not be read; the problems of partitions come in chunks and in the status.
+    virtual std::optional<FetchProblem> read(const TopicSink& sink) = 0;
+    // What it knows of the status, also from within the sink; the rest is the reading's own.
     virtual void tell(TopicReadingStatus& status) const = 0;
-    // From any thread: read() gives End soon.
+    // From any thread: read() returns soon.
     virtual void cancel() = 0;
+    // After read(), for a program that is about to exit: waits up to a second until its fetch sessions are closed.
+    virtual void close() {}
 };
 
 }  // namespace brokerscope

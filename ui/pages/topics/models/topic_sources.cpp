@@ -1,11 +1,11 @@
 #include "ui/pages/topics/models/topic_sources.h"
 
 #include "core/storage/consumer_offsets/group_type.h"
+#include "core/storage/files/topic_of_file.h"
 #include "core/storage/layouts/topic_record_reader.h"
-#include "core/workbench/topics/captured_topic_source.h"
-#include "core/workbench/topics/fetch_topic_source.h"
-#include "core/workbench/topics/metadata_topic_source.h"
-#include "core/workbench/topics/segment_topic_source.h"
+#include "core/workbench/sources/captured_topic_source.h"
+#include "core/workbench/sources/cluster_topic_source.h"
+#include "core/workbench/sources/file_topic_source.h"
 #include "core/workbench/workbench.h"
 #include "ui/pages/topics/models/topic_list_model.h"
 
@@ -40,10 +40,7 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
         std::vector<TopicSegment> segments = topic.segments;
         std::erase_if(segments,
                       [&](const TopicSegment& one) { return start.partition && one.partition != *start.partition; });
-        return std::make_unique<SegmentTopicSource>(std::move(segments), wanted, context.limits());
-    }
-    if (topic.name.toStdString() == kMetadataTopic) {
-        return std::make_unique<MetadataTopicSource>(context.registry(), workbench, start, context.limits());
+        return std::make_unique<FileTopicSource>(context.registry(), std::move(segments), wanted, context.limits());
     }
     FetchOptions options;
     options.topic = topic.name.toStdString();
@@ -63,7 +60,8 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
     if (internalTopicOf(context.registry(), options.topic).empty()) {
         options.isolation = workbench.settings().isolation;
     }
-    return std::make_unique<FetchTopicSource>(workbench.fetch(std::move(options)));
+    return clusterTopicSource(workbench, context.registry(), std::move(options), start.from == FetchFrom::Beginning,
+                              context.limits());
 }
 
 std::int64_t bytesOf(const ListedTopic& topic, std::optional<std::int32_t> partition) {

@@ -1,4 +1,4 @@
-#include "core/workbench/topics/captured_topic_source.h"
+#include "core/workbench/sources/captured_topic_source.h"
 
 #include "core/base/strings/base64.h"
 #include "core/exchange/topic_names.h"
@@ -65,8 +65,7 @@ CapturedRows readAll(const SharedCapturedTopic& topic, std::optional<std::int32_
                      const WantedRows& wanted = {}) {
     CapturedTopicSource source(topic, partition, wanted);
     TopicRowBuilder builder(SchemaRegistry::embedded(), {});
-    while (source.read(builder) != TopicSource::Step::End) {
-    }
+    addAllRows(builder, source);
     CapturedRows found;
     source.tell(found.status);
     found.piece = builder.take();

@@ -1,7 +1,7 @@
 #include "core/workbench/topics/topic_reading.h"
 
-#include "core/workbench/topics/fetch_topic_source.h"
-#include "core/workbench/topics/segment_topic_source.h"
+#include "core/workbench/sources/fetch_topic_source.h"
+#include "core/workbench/sources/file_topic_source.h"
 #include "core/workbench/topics/topic_record_cursor.h"
 #include "core/workbench/topics/topic_scan.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
@@ -123,10 +123,12 @@ class SteadySource : public TopicSource {
 public:
     explicit SteadySource(std::function<void(int)> before) : m_before(std::move(before)) {}
 
-    Step read(TopicRowBuilder& rows) override {
-        m_before(m_steps);
-        addBatch(rows, 0, sealed(oneRecord("k", "v"), m_steps++));
-        return Step::Some;
+    std::optional<FetchProblem> read(const TopicSink& sink) override {
+        for (bool isWanted = true; isWanted; ++m_steps) {
+            m_before(m_steps);
+            isWanted = sink.take({fetched(0, m_steps, oneRecord("k", "v"), -1, -1)});
+        }
+        return std::nullopt;
     }
     void tell(TopicReadingStatus&) const override {}
     void cancel() override {}
@@ -241,8 +243,9 @@ TEST(TopicReading, SegmentsAreReadWithoutKeepingTheirBytes) {
     logs.write("orders-4", sealed(oneRecord("b", "second"), 1));
     const auto topics = listFileTopics(logs.path("orders-4"));
     ASSERT_TRUE(topics);
-    TopicReading reading(SchemaRegistry::embedded(),
-                         std::make_unique<SegmentTopicSource>(topics->front().segments, WantedRows{}), {});
+    TopicReading reading(
+        SchemaRegistry::embedded(),
+        std::make_unique<FileTopicSource>(SchemaRegistry::embedded(), topics->front().segments, WantedRows{}), {});
     reading.start();
     std::vector<SharedTopicPiece> pieces;
     ASSERT_TRUE(readUntil(reading, pieces, [&] { return reading.status().isOver; }));
@@ -278,8 +281,9 @@ TEST(TopicReading, AScanPausesOnceAfterItsBytes) {
     scan.buildsRows = false;
     scan.pauseAfterBytes = 1;
     scan.takeEntry = [&taken](const TopicEntry&) { return ++taken > 0; };
-    TopicReading reading(SchemaRegistry::embedded(),
-                         std::make_unique<SegmentTopicSource>(segments, WantedRows(), Limits()), {}, scan);
+    TopicReading reading(
+        SchemaRegistry::embedded(),
+        std::make_unique<FileTopicSource>(SchemaRegistry::embedded(), segments, WantedRows(), Limits()), {}, scan);
     std::vector<SharedTopicPiece> pieces;
     reading.start();
     ASSERT_TRUE(readUntil(reading, pieces, [&] { return reading.status().isPaused; }));

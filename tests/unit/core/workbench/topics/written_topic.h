@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/records/batch_crc.h"
-#include "core/workbench/topics/topic_row_builder.h"
+#include "core/workbench/topics/topic_source.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/core/storage/consumer_offsets/group_log.h"
 
@@ -73,6 +73,13 @@ inline void addBatch(TopicRowBuilder& builder, std::int32_t partition, ByteBuffe
     for (BatchEntry entry; entries.next(entry);) {
         builder.add(partition, entry, {answer, nullptr, entry.position}, wanted);
     }
+}
+
+inline std::optional<FetchProblem> addAllRows(TopicRowBuilder& builder, TopicSource& source) {
+    return source.read({[&builder](const TopicChunk& chunk) {
+        addRows(builder, chunk);
+        return true;
+    }});
 }
 
 // A log directory that goes with the object.

@@ -17,7 +17,7 @@ public:
     // `partition`: that alone; nothing: all.
     CapturedTopicSource(SharedCapturedTopic topic, std::optional<std::int32_t> partition, WantedRows wanted);
 
-    Step read(TopicRowBuilder& builder) override;
+    std::optional<FetchProblem> read(const TopicSink& sink) override;
     void tell(TopicReadingStatus& status) const override;
     void cancel() override { m_cancel.cancel(); }
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/net/cluster/fetch_options.h"
 #include "core/workbench/topics/metadata_log_reading.h"
-#include "core/workbench/topics/reading_start.h"
 #include "core/workbench/topics/topic_source.h"
 
 #include <QFuture>
@@ -12,23 +12,19 @@
 
 namespace brokerscope {
 
-class Workbench;
-
-// The records of __cluster_metadata as the leader of the quorum hands them out (MetadataLogReading): where its log does
-// not begin at its beginning, and all is wanted, those of its snapshot first.
+// The records of __cluster_metadata as the leader of the quorum hands them out (MetadataLogReading), a batch a chunk.
+// Where its log does not begin at offset 0, those of its snapshot come first, if the reading is from the beginning or
+// of the whole log.
 class MetadataTopicSource : public TopicSource {
 public:
     // Sends one request; called in the reading's thread.
     using Send = std::function<QFuture<Result<SendResult>>(const ComposedRead&)>;
 
-    // Borrows the registry.
-    MetadataTopicSource(const SchemaRegistry& registry, Send send, const ReadingStart& start,
+    // Borrows the registry. `wholeLog`: see MetadataLogReading::Options.
+    MetadataTopicSource(const SchemaRegistry& registry, Send send, FetchOptions options, bool wholeLog,
                         const Limits& limits = {});
-    // Sends through the workbench, which it borrows too.
-    MetadataTopicSource(const SchemaRegistry& registry, Workbench& workbench, const ReadingStart& start,
-                        const Limits& limits);
 
-    Step read(TopicRowBuilder& builder) override;
+    std::optional<FetchProblem> read(const TopicSink& sink) override;
     void tell(TopicReadingStatus& status) const override;
     void cancel() override { m_cancel.cancel(); }
 
@@ -36,12 +32,14 @@ private:
     std::optional<Result<SendResult>> ask(const ComposedRead& request) const;
     // Before the next request, where one is to wait.
     void rest() const;
-    void add(TopicRowBuilder& builder, const MetadataPiece& piece) const;
-    WantedRows wantedOf(const MetadataPiece& piece) const;
+    std::int64_t firstWanted() const;
+    TopicChunk emptyChunk() const;
+    bool yield(const MetadataPiece& piece, const TopicSink& sink) const;
 
     MetadataLogReading m_reading;
     Send m_send;
-    ReadingStart m_start;
+    FetchOptions m_options;
+    bool m_yieldsSnapshot;
     CancelToken m_cancel;
     std::optional<Error> m_problem;
 };

@@ -1,4 +1,4 @@
-#include "core/workbench/topics/metadata_topic_source.h"
+#include "core/workbench/sources/metadata_topic_source.h"
 
 #include "core/schema/definitions/api_keys.h"
 #include "core/workbench/state/partition_history.h"
@@ -32,9 +32,10 @@ constexpr std::string_view kFetchedSnapshot = R"(,"snapshotId":{"endOffset":8,"e
 // A quorum whose log begins behind a snapshot that ends at 8, and goes on to 10.
 class ReadQuorum {
 public:
-    explicit ReadQuorum(const ReadingStart& start = {})
+    explicit ReadQuorum(const FetchOptions& start = {})
         : m_source(
-              SchemaRegistry::embedded(), [this](const ComposedRead&) { return answer(); }, start) {
+              SchemaRegistry::embedded(), [this](const ComposedRead&) { return answer(); }, start,
+              start.from == FetchFrom::Beginning) {
         const ByteBuffer snapshot =
             batchAt(0, {topicRecord("orders", kReadOrders), partitionRecord(kReadOrders, 0, {1}, 1)});
         const ByteBuffer log = batchAt(8, {partitionRecord(kReadOrders, 1, {1}, 1), noOp()});
@@ -48,8 +49,7 @@ public:
         answers.push_back(metadataAnswer("Fetch", 15, fmt::format(kFetched, 0, 10, recordsText(log), "")));
     }
     SharedTopicPiece read() {
-        while (m_source.read(m_builder) != TopicSource::Step::End) {
-        }
+        addAllRows(m_builder, m_source);
         return m_builder.take();
     }
     TopicReadingStatus status() const {
@@ -119,7 +119,7 @@ TEST(MetadataTopicSource, StatesBeginWithTheSnapshot) {
 }
 
 TEST(MetadataTopicSource, FromAnOffsetOnThereIsNoSnapshot) {
-    ReadingStart start;
+    FetchOptions start;
     start.from = FetchFrom::Offset;
     start.value = 9;
     ReadQuorum quorum(start);

@@ -1,4 +1,4 @@
-#include "core/workbench/topics/captured_topic_source.h"
+#include "core/workbench/sources/captured_topic_source.h"
 
 #include "core/investigation/topic_files/offset_distance.h"
 
@@ -6,11 +6,6 @@
 #include <limits>
 
 namespace brokerscope {
-namespace {
-
-constexpr int kMostCaptured = 200;  // batches of one step, so that rows come soon and cancelling is quick
-
-}  // namespace
 
 CapturedTopicSource::CapturedTopicSource(SharedCapturedTopic topic, std::optional<std::int32_t> partition,
                                          WantedRows wanted)
@@ -23,30 +18,27 @@ CapturedTopicSource::CapturedTopicSource(SharedCapturedTopic topic, std::optiona
     }
 }
 
-TopicSource::Step CapturedTopicSource::read(TopicRowBuilder& builder) {
-    for (int count = 0; m_at < m_partitions.size() && !m_cancel.isCancelled(); ++count) {
+std::optional<FetchProblem> CapturedTopicSource::read(const TopicSink& sink) {
+    TopicChunk chunk;
+    chunk.endOffset = m_wanted.end;
+    chunk.fromTimestamp = m_wanted.fromTimestamp;
+    for (; m_at < m_partitions.size(); ++m_at) {
         const CapturedPartition& partition = *m_partitions[m_at];
-        if (m_batch == partition.batches.size()) {
-            ++m_at;
-            m_batch = 0;
-            continue;
+        chunk.partition = partition.partition;
+        for (m_batch = 0; m_batch < partition.batches.size();) {
+            const CapturedBatch& batch = partition.batches[m_batch++];
+            // A batch may begin within the one before: the log was compacted between two answers.
+            chunk.firstOffset = std::max(m_wanted.first, offsetAfter(m_ranges[m_at].lastOffset));
+            chunk.records = batch.bytes();
+            chunk.place = batch.place;
+            note(batch, m_ranges[m_at]);
+            m_done += batch.size;
+            if (m_cancel.isCancelled() || !sink.take(chunk)) {
+                return std::nullopt;
+            }
         }
-        if (count == kMostCaptured || (count > 0 && builder.isChunkFull())) {
-            return Step::Some;
-        }
-        const CapturedBatch& batch = partition.batches[m_batch++];
-        CapturedRange& range = m_ranges[m_at];
-        // A batch may begin within the one before: the log was compacted between two answers.
-        WantedRows wanted = m_wanted;
-        wanted.first = std::max(wanted.first, offsetAfter(range.lastOffset));
-        note(batch, range);
-        BatchEntry entry;
-        if (BatchIterator(batch.bytes()).next(entry)) {
-            builder.add(partition.partition, entry, batch.place, wanted);
-        }
-        m_done += batch.size;
     }
-    return Step::End;
+    return std::nullopt;
 }
 
 void CapturedTopicSource::note(const CapturedBatch& batch, CapturedRange& range) {
