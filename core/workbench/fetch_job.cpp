@@ -30,6 +30,9 @@ void FetchJob::woken() {
     if (m_stream->isCancelled() && !std::exchange(m_isStopped, true)) {
         perform(m_planner->stop(steadyNow()));
     } else {
+        for (const std::int32_t partition : m_stream->takeEndedPartitions()) {
+            m_planner->endPartition(partition);
+        }
         perform(m_planner->setRoom(m_stream->hasRoom(), steadyNow()));
         perform(
             m_planner->setFollowInterval(std::chrono::nanoseconds(m_stream->followInterval()).count(), steadyNow()));

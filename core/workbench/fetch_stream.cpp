@@ -43,6 +43,17 @@ std::chrono::milliseconds FetchStream::followInterval() const {
     return m_followInterval;
 }
 
+void FetchStream::endPartition(std::int32_t partition) {
+    const std::lock_guard lock(m_mutex);
+    m_endedPartitions.push_back(partition);
+    wakeJob();
+}
+
+std::vector<std::int32_t> FetchStream::takeEndedPartitions() {
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_endedPartitions, {});
+}
+
 void FetchStream::cancel() {
     const std::lock_guard lock(m_mutex);
     m_isCancelled = true;

@@ -32,6 +32,8 @@ public:
     FetchProgress progress() const;
     // See FetchPlanner::setFollowInterval().
     void setFollowInterval(std::chrono::milliseconds interval);
+    // No more of it is fetched; pieces that wait still come.
+    void endPartition(std::int32_t partition);
     // No more is wanted: pieces that wait are dropped, and the end comes when the brokers were told.
     void cancel();
 
@@ -41,6 +43,7 @@ public:
     void finish(End end);
     bool hasRoom() const;
     std::chrono::milliseconds followInterval() const;
+    std::vector<std::int32_t> takeEndedPartitions();
 
 private:
     bool hasRoomNow() const { return m_unread <= kMostUnread; }
@@ -48,6 +51,7 @@ private:
     std::deque<FetchPiece> m_pieces;
     std::uint64_t m_unread = 0;  // bytes of records
     std::chrono::milliseconds m_followInterval{0};
+    std::vector<std::int32_t> m_endedPartitions;
     FetchProgress m_progress;
     std::optional<End> m_end;
 };

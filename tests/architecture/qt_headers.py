@@ -9,7 +9,7 @@ GUI = {"QGuiApplication", "QPainter", "QPainterPath", "QColor", "QFont", "QFontM
        "QDropEvent", "QDragEnterEvent", "QShowEvent", "QHideEvent", "QCloseEvent", "QSurfaceFormat", "QTextCursor"}
 NETWORK = {"QTcpSocket", "QTcpServer", "QAbstractSocket", "QHostAddress", "QHostInfo", "QSslSocket", "QNetworkProxy",
            "QNetworkInterface", "QSslConfiguration", "QSslKey", "QLocalSocket", "QNetworkAccessManager", "QNetworkReply"}
-CORE = {"QObject", "QString", "QStringDecoder", "QStringList", "QStringLiteral", "QByteArray", "QVariant", "QVariantHash", "QVector", "QList", "QHash", "QCache", "QMap", "QSet",
+CORE = {"QObject", "QString", "QStringDecoder", "QStringList", "QStringLiteral", "QByteArray", "QByteArrayView", "QVariant", "QVariantHash", "QVector", "QList", "QHash", "QCache", "QMap", "QSet",
         "QTimer", "QThread", "QThreadPool", "QRunnable", "QMutex", "QFuture", "QPromise", "QFutureWatcher", "QPointer",
         "QElapsedTimer", "QDateTime", "QTimeZone", "QLocale", "QUrl", "QFile", "QFileInfo", "QDir", "QSettings",
         "QCoreApplication", "QAbstractItemModel", "QAbstractListModel", "QAbstractTableModel", "QSortFilterProxyModel",

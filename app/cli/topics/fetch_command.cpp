@@ -9,6 +9,7 @@
 #include "core/storage/files/topic_of_file.h"
 #include "core/workbench/connecting/isolation_setting.h"
 #include "core/workbench/sources/cluster_topic_source.h"
+#include "core/workbench/sources/narrowed_source.h"
 
 #include <CLI/CLI.hpp>
 
@@ -20,6 +21,13 @@ constexpr const char* kFetchFooter =
 offset at startup. --from takes beginning, end, an offset, or @ and a time: epoch milliseconds, or a time such as
 2026-11-30T12:00:00Z (UTC if it has no zone). Reading starts at the first record at or after that time.
 --from -N starts N offsets before the end of each partition; transaction markers and compacted records count.
+
+--until ends each partition before an offset, or before the first record that it reads at or after @TIME, even if
+earlier timestamps follow. With --follow, the command ends when every partition has reached that position.
+
+--latest reads to the end, and then prints the last committed record of each key, partition by partition. It leaves out
+a key whose last record is a tombstone, and records without a key. --filter and --max apply to the result. Memory is
+limited by --limit state (2 GiB); beyond that nothing is printed, and the exit status is 2.
 
 Text output has one record per line: PARTITION:OFFSET, timestamp in epoch milliseconds, key, value, headers. On a terminal
 the time is ISO 8601, and JSON values are printed as they are. --json prints one object per record, with key and value in
@@ -52,6 +60,8 @@ Examples:
   bscope --bootstrap 127.0.0.1:9092 fetch orders --filter value.status:FAILED --print '%o %{value.id}\n'
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from -5 --print '%p:%o %k %s\n'
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from @2026-11-30T12:00:00Z --format json
+  bscope --bootstrap 127.0.0.1:9092 fetch orders:0 --from 1200 --until 1300
+  bscope --bootstrap 127.0.0.1:9092 fetch customers --latest --until @2026-11-30T12:00:00Z
   bscope --bootstrap 127.0.0.1:9092 fetch orders --json --value-as json | jq .valuePayload.decoded
   bscope --bootstrap 127.0.0.1:9092 fetch orders --from end --follow --isolation read_uncommitted
   bscope --bootstrap 127.0.0.1:9092 fetch __consumer_offsets --decode offsets)";
@@ -62,6 +72,8 @@ constexpr ExchangeStoreLimits kKept{1000, 16 * 1024 * 1024};
 struct FetchCommandOptions {
     std::string topic;
     std::string from = "beginning";
+    std::optional<std::string> until;
+    bool isLatest = false;
     std::optional<std::string> isolation;
     std::optional<std::uint64_t> most;
     std::optional<std::string> print;
@@ -78,8 +90,22 @@ Result<FetchOptions> readFetchOptions(const FetchCommandOptions& options) {
     if (const auto read = readFetchFromOrTail(options.from, fetch); !read) {
         return tl::unexpected<Error>(read.error());
     }
+    if (options.isLatest && options.follow) {
+        return failure(MessageId::Other, {"--latest cannot be used with --follow: it needs the end of the records"});
+    }
     fetch.follow = options.follow;
     return fetch;
+}
+
+Result<ReadingEnd> readEnd(const FetchCommandOptions& options, FetchOptions& fetch) {
+    if (!options.until) {
+        return ReadingEnd();
+    }
+    return readFetchUntil(*options.until, fetch).map([&fetch](ReadingEnd end) {
+        fetch.endOffset = end.offset();
+        fetch.follow = fetch.follow && end.isSet();  // --until latest
+        return end;
+    });
 }
 
 // Nothing: neither the option nor the configuration has one. An invalid configuration is reported when connecting.
@@ -92,6 +118,18 @@ Result<std::optional<IsolationLevel>> requestedIsolation(const CommandContext& c
         return std::nullopt;
     }
     return isolationSetting(*context.clientConfig).map([](IsolationLevel level) { return std::optional(level); });
+}
+
+void reportOmitted(const CommandContext& context, const TopicSource& source) {
+    TopicReadingStatus status;
+    source.tell(status);
+    if (const std::string omitted = status.latest ? omittedRecordsText(*status.latest) : "";
+        !omitted.empty() && !status.problem) {
+        context.remark("not shown: " + omitted);
+    }
+    for (const std::string& caveat : status.caveats) {
+        context.fail(kDone, "warning: " + caveat);
+    }
 }
 
 int printTopic(const CommandContext& context, LiveCluster& cluster, const FetchOptions& fetch, TopicSource& source,
@@ -117,6 +155,7 @@ int printTopic(const CommandContext& context, LiveCluster& cluster, const FetchO
     };
     const int readStatus = readChunks(context, cluster, fetch, source, take, [&printer] { printer.flush(); });
     printer.finish();
+    reportOmitted(context, source);
     return std::max({readStatus, status, printer.status()});
 }
 
@@ -129,6 +168,10 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
     const auto isolation = requestedIsolation(context, options);
     if (!fetch || !isolation) {
         return context.fail(fetch ? isolation.error() : fetch.error());
+    }
+    const auto until = readEnd(options, *fetch);
+    if (!until) {
+        return context.fail(until.error());
     }
     FetchPrinterOptions printing{*format == "json", fetch->isolation, options.most, options.decode};
     if (options.print) {
@@ -152,9 +195,12 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
     fetch->isolation = isolation->value_or(
         defaultFetchIsolation(context.registry(), context.choice(), cluster.view().versions.get(), fetch->topic));
     printing.isolation = fetch->isolation;
-    printing.warnsOfTransactions = !*isolation && fetch->isolation == IsolationLevel::ReadUncommitted;
+    printing.warnsOfTransactions =
+        !*isolation && !options.isLatest && fetch->isolation == IsolationLevel::ReadUncommitted;
     FetchPrinter printer(context, std::move(printing));
-    const auto source = clusterTopicSource(cluster.workbench(), context.registry(), *fetch, true, context.limits);
+    const auto source =
+        narrowedSource(clusterTopicSource(cluster.workbench(), context.registry(), *fetch, true, context.limits),
+                       *until, options.isLatest, context.limits);
     return printTopic(context, cluster, *fetch, *source, printer);
 }
 
@@ -171,6 +217,9 @@ void addFetchCommand(CLI::App& app, CommandContext& context, CommandAction& acti
                      "Start position: earliest (beginning), latest (end), OFFSET, -N or @TIMESTAMP")
         ->type_name("WHERE")
         ->capture_default_str();
+    command->add_option("--until", options->until, "End each partition before OFFSET or @TIMESTAMP")
+        ->type_name("WHERE");
+    command->add_flag("--latest", options->isLatest, "Print only the last record of each key, and no deleted keys");
     command->add_option("-n,-c,--max", options->most, "Max number of records to print")
         ->check(checkCount)
         ->type_name("N");
@@ -186,6 +235,7 @@ void addFetchCommand(CLI::App& app, CommandContext& context, CommandAction& acti
     addRecordFilterOption(*command, options->filter);
     context.payloads->addOptions(*command);
     suggestWords(command->get_option("--from"), {"earliest", "latest"});
+    suggestWords(command->get_option("--until"), {"latest"});
     command->callback(
         [&context, &action, options] { action = [&context, options] { return runFetch(context, *options); }; });
 }

@@ -26,7 +26,9 @@ Result<void> checkTimeUnit(std::string_view option, std::string_view text) {
     return {};
 }
 
-Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
+namespace {
+
+Result<void> readPosition(const std::string& option, std::string_view text, FetchOptions& options) {
     if (text == "earliest" || text == "beginning") {
         options.from = FetchFrom::Beginning;
         return {};
@@ -35,7 +37,7 @@ Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
         options.from = FetchFrom::End;
         return {};
     }
-    if (auto checked = checkTimeUnit("--from", text); !checked) {
+    if (auto checked = checkTimeUnit(option, text); !checked) {
         return checked;
     }
     const bool isTime = text.starts_with('@');
@@ -46,13 +48,35 @@ Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
         value = time && !time->isOfAnyDay ? std::optional(time->fromMs) : std::nullopt;
     }
     if (!value || *value < 0) {
-        return failure(MessageId::InvalidValue, {"--from", std::string(text),
+        return failure(MessageId::InvalidValue, {option, std::string(text),
                                                  "earliest, latest, an offset, or @ followed by epoch milliseconds or "
                                                  "a time such as 2026-11-30T12:00:00Z"});
     }
     options.from = isTime ? FetchFrom::Timestamp : FetchFrom::Offset;
     options.value = *value;
     return {};
+}
+
+}  // namespace
+
+Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
+    return readPosition("--from", text, options);
+}
+
+Result<ReadingEnd> readFetchUntil(std::string_view text, const FetchOptions& start) {
+    FetchOptions position;
+    if (const auto read = readPosition("--until", text, position); !read) {
+        return tl::unexpected(read.error());
+    }
+    if (position.from == FetchFrom::End) {
+        return ReadingEnd();
+    }
+    const bool isTime = position.from == FetchFrom::Timestamp;
+    const ReadingEnd end{isTime ? ReadingEnd::Kind::Timestamp : ReadingEnd::Kind::Offset, position.value};
+    if (end.isBefore(start.from, start.value)) {
+        return failure(MessageId::Other, {"--until " + std::string(text) + " is before --from"});
+    }
+    return end;
 }
 
 Result<void> readFetchFromOrTail(std::string_view text, FetchOptions& options) {

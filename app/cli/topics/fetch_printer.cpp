@@ -4,7 +4,6 @@
 #include "app/cli/support/counted.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/topics/topic_reading.h"
-#include "core/base/saturated.h"
 #include "core/records/batch_crc.h"
 #include "core/records/committed_view.h"
 #include "core/records/control_record.h"
@@ -17,17 +16,6 @@
 #include <ostream>
 
 namespace brokerscope {
-namespace {
-
-// The first and the last batch of a fetch may have records outside its range.
-std::uint64_t wantedRecordCount(const FetchPiece& piece, const BatchHeader& batch) {
-    const std::int64_t first = std::max(batch.baseOffset, piece.firstOffset);
-    const std::int64_t end = std::min(batch.nextOffset(), piece.endOffset);
-    return static_cast<std::uint64_t>(
-        std::clamp<std::int64_t>(saturatedDifference(end, first), 0, std::max(batch.recordsCount, 0)));
-}
-
-}  // namespace
 
 FetchPrinter::FetchPrinter(const CommandContext& context, FetchPrinterOptions options)
     : m_context(context)
@@ -92,11 +80,16 @@ void FetchPrinter::beginPartition(const FetchPiece& piece) {
     }
 }
 
-bool FetchPrinter::print(const FetchPiece& piece) {
-    if (m_options.isJson && m_options.isolation == IsolationLevel::ReadUncommitted) {
-        return printChunks(m_lookahead.add(piece));
+bool FetchPrinter::print(const TopicChunk& chunk) {
+    m_selected = chunk.selected;
+    if (chunk.reachesEnd) {
+        m_ended.insert(chunk.partition);
     }
-    return printChunk(piece, {});
+    // A selection has only committed records.
+    if (m_options.isJson && m_options.isolation == IsolationLevel::ReadUncommitted && m_selected == nullptr) {
+        return printChunks(m_lookahead.add(chunk));
+    }
+    return printChunk(chunk, {});
 }
 
 bool FetchPrinter::printChunks(const std::vector<TransactionLookahead::Chunk>& chunks) {
@@ -129,7 +122,7 @@ bool FetchPrinter::beginBatch(const FetchPiece& piece, const BatchEntry& entry, 
         return entry.kind == EntryKind::Message;
     }
     const BatchHeader header = BatchHeader::read(entry.bytes);
-    const auto records = wantedRecordCount(piece, header);
+    const auto records = wantedRecordCount(wantedOf(piece), header);
     const CommittedState state = committed.visit(header, header.isControl() ? firstControlRecord(m_reader, entry)
                                                                             : std::optional<ControlRecord>());
     if (state == CommittedState::Control) {
@@ -162,10 +155,10 @@ bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) 
     }
     bool goesOn = true;
     std::int64_t number = 0;
+    const WantedRows wanted = wantedOf(piece);
     for (m_reader.open(entry); goesOn && m_reader.next();) {
         const RecordView& record = m_reader.record();
-        const bool isWanted = record.offset >= piece.firstOffset && record.offset < piece.endOffset;
-        if (!m_plain->admits(number++) || (!isWanted && !record.isOffsetMissing)) {
+        if (!m_plain->admits(number++) || (!wanted.contains(record) && !record.isOffsetMissing)) {
             continue;
         }
         if (m_options.warnsOfTransactions && entry.kind == EntryKind::Batch && m_reader.header().isTransactional()) {
@@ -318,6 +311,9 @@ void FetchPrinter::tellHeld() const {
         return;
     }
     for (const auto& [place, offsets] : m_held) {
+        if (m_ended.contains(place.second)) {
+            continue;
+        }
         // Also with --quiet, because committed records may follow.
         m_context.fail(kDone, fmt::format("{}-{}: stopped at the last stable offset {}, before the high watermark {}: "
                                           "a transaction is still open",

@@ -8,11 +8,13 @@
 #include "core/text/record_texts.h"
 #include "core/text/records/record_format.h"
 #include "core/text/topic_record_text.h"
+#include "core/workbench/topics/topic_chunk.h"
 #include "core/workbench/workbench.h"
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -37,7 +39,7 @@ public:
     ~FetchPrinter();
 
     // False once as many as asked for are printed, or the output takes no more.
-    bool print(const FetchPiece& piece);
+    bool print(const TopicChunk& chunk);
     void flush();
     // Prints the records that still wait for a transaction marker. Then, on stderr: what was left out, and where a
     // transaction holds a committed reader back.
@@ -54,6 +56,9 @@ private:
     bool beginBatch(const FetchPiece& piece, const BatchEntry& entry, CommittedView& committed,
                     const TransactionLookahead::OpenTransactions& open);
     bool hasEnough() const { return m_options.most && m_printed >= *m_options.most; }
+    WantedRows wantedOf(const FetchPiece& piece) const {
+        return {.first = piece.firstOffset, .end = piece.endOffset, .selected = m_selected};
+    }
     bool printEntry(const FetchPiece& piece, const BatchEntry& entry);
     void printRecord(const RecordView& record);
     void appendText(const RecordView& record);
@@ -74,6 +79,8 @@ private:
     FetchPrinterOptions m_options;
     RecordReader m_reader;
     TransactionLookahead m_lookahead;
+    SelectedOffsets m_selected;      // of the current chunk
+    std::set<std::int32_t> m_ended;  // the partitions that have reached --until
     std::string_view m_transaction;  // "aborted" or "pending", of the current batch; else empty
     TopicRecordText m_topicRecords;
     const InternalTopicFacts* m_decodedTopic = nullptr;  // null: keys and values stay bytes

@@ -38,6 +38,10 @@ int failTopic(const CommandContext& context, LiveCluster& cluster, const std::st
     if (topic == kMetadataTopic) {
         return failMetadataLog(context, cluster, problem.error);
     }
+    if (problem.error.id == MessageId::LimitExceeded && problem.error.arguments.front() == "state") {
+        return context.fail(kUsageError, fmt::format("{}: {}. One partition at a time ({}:0) needs less", topic,
+                                                     problem.error.text(), topic));
+    }
     if (!isAnswer(problem)) {
         return cluster.fail(context, problem.error);
     }

@@ -178,7 +178,11 @@ void TopicFileReader::readSegments(std::vector<TopicSegment> segments) {
     std::int64_t nextOffset = 0;
     for (Step step{}; !isOver() && (step = reader.next()) != Step::End;) {
         if (step == Step::Part) {
-            takePart(reader, nextOffset);
+            if (!m_skipped.contains(reader.segment().partition)) {
+                takePart(reader, nextOffset);
+            } else {
+                reader.skipRestOfFile();
+            }
             continue;
         }
         if (const auto& failed = reader.failure()) {

@@ -5,6 +5,7 @@
 #include "core/records/segment_reader.h"
 
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,9 @@ public:
     void addSegments(std::vector<TopicSegment> segments);
     void read(const std::vector<std::string>& paths);
 
+    // Its segments are read no further, and count as read.
+    void skipPartition(std::int32_t partition) { m_skipped.insert(partition); }
+
     // During read(): the segment lists and capture streams that the paths stand for.
     std::size_t sourceCount() const { return m_sources.size(); }
     const CaptureFiles* captureFiles() const { return m_captureFiles.get(); }  // null: segments are being read
@@ -87,6 +91,7 @@ private:
     TopicFileSinks m_sinks;
     std::vector<Source> m_sources;
     std::shared_ptr<CaptureFiles> m_captureFiles;
+    std::set<std::int32_t> m_skipped;
     std::uint64_t m_size = 0;
     std::uint64_t m_done = 0;      // bytes of earlier files
     std::uint64_t m_position = 0;  // in the present one

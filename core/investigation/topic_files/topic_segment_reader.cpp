@@ -3,6 +3,7 @@
 #include "core/base/files/input_path.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope {
 
@@ -31,7 +32,7 @@ TopicSegmentReader::Step TopicSegmentReader::next() {
     if (!m_scan && !openNext()) {
         return Step::FileEnd;
     }
-    if (m_scan->next(m_part)) {
+    if (!std::exchange(m_isSkipping, false) && m_scan->next(m_part)) {
         m_position = m_part.entry.position + (m_part.skipped > 0 ? m_part.skipped : m_part.entry.bytes.size());
         return Step::Part;
     }

@@ -24,6 +24,8 @@ public:
         End       // there is no file left
     };
     Step next();
+    // After Part: the next step is FileEnd.
+    void skipRestOfFile() { m_isSkipping = true; }
 
     // Borrowed until the next step.
     const SegmentPart& part() const { return m_part; }
@@ -46,6 +48,7 @@ private:
     std::optional<SegmentScan> m_scan;
     std::shared_ptr<const std::string> m_path;
     SegmentPart m_part;
+    bool m_isSkipping = false;
     std::optional<Error> m_failure;
     std::uint64_t m_done = 0;      // bytes of files that are done
     std::uint64_t m_position = 0;  // in the present one

@@ -42,6 +42,7 @@ struct FetchOptions {
     bool keepsLargeResponses = true;  // false, with `isInternal`: they leave the exchange store at once
     // With `follow`: each partition gives an empty chunk once it is read to its end, at the start and after a problem.
     bool reportsCatchUp = false;
+    std::optional<std::int64_t> endOffset = {};  // each partition ends before it at the latest, also with `follow`
 };
 
 }  // namespace brokerscope

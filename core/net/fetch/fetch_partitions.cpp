@@ -225,12 +225,13 @@ void FetchPartitions::place(FetchPartition& partition) {
     if (partition.lostAt >= 0) {
         tellLost(partition);
     } else {
-        addOffsets(m_progress.offsetsWanted, partition.first, partition.logEnd);
+        addOffsets(m_progress.offsetsWanted, partition.first, wantedEnd(partition));
     }
     partition.position = partition.first;
     partition.checkedEpoch = partition.leaderEpoch;
     partition.epochs.begin(partition.leaderEpoch);
     partition.stopAt = m_options.follow ? FetchPiece::kNoEnd : partition.logEnd;
+    partition.stopAt = std::min(partition.stopAt, endOffset());
     partition.phase = FetchPhase::Fetching;
     if (m_options.listsRanges) {
         FetchPiece& range = m_pieces.emplace_back();
@@ -240,7 +241,7 @@ void FetchPartitions::place(FetchPartition& partition) {
         range.endOffset = partition.logEnd;
     }
     // At its last stable offset a committed reader has still to hear whether that is the end of the log.
-    if (m_options.listsRanges || (partition.isOnlyAsked() && isEndKnown)) {
+    if (m_options.listsRanges || (partition.isOnlyAsked() && isEndKnown) || isAtEndOffset(partition)) {
         finish(partition);
     }
 }
@@ -249,7 +250,7 @@ void FetchPartitions::tellLost(FetchPartition& partition) {
     reportGap(partition, problemOf(error_code::kOffsetOutOfRange,
                                    fmt::format("offset {} was deleted while reading; resuming at {}", partition.lostAt,
                                                partition.first)));
-    addOffsets(m_progress.offsetsDone, partition.lostAt, std::min(partition.first, partition.logEnd));
+    addOffsets(m_progress.offsetsDone, partition.lostAt, std::min(partition.first, wantedEnd(partition)));
     partition.lostAt = -1;
 }
 
@@ -277,7 +278,7 @@ void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
     m_pieces.push_back({m_options.topic, m_topicId, partition.index, answer, data.records, partition.position,
                         partition.stopAt, data.logStartOffset, data.highWatermark, data.lastStableOffset, data.aborted,
                         std::nullopt, std::min(partition.maxBytes, m_options.maxBytes)});
-    addOffsets(m_progress.offsetsDone, partition.position, std::min(next, partition.logEnd));
+    addOffsets(m_progress.offsetsDone, partition.position, std::min(next, wantedEnd(partition)));
     m_progress.bytes += data.records.size();
     partition.servedAt = m_progress.answers + 1;
     partition.position = next;
@@ -285,6 +286,8 @@ void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
     partition.epochs.add(data.records);
     if (fault) {
         fail(partition, problemFrom(*fault));
+    } else if (isAtEndOffset(partition)) {
+        finish(partition);
     } else if (partition.position >= partition.stopAt) {
         reachEnd(partition);
     }
@@ -471,6 +474,15 @@ void FetchPartitions::failAll(const FetchProblem& problem) {
 void FetchPartitions::finish(FetchPartition& partition) {
     m_progress.partitionsOver += partition.phase != FetchPhase::Over ? 1 : 0;
     partition.phase = FetchPhase::Over;
+}
+
+void FetchPartitions::finishEarly(std::int32_t index) {
+    const auto found = m_all.find(index);
+    if (found != m_all.end() && found->second.phase != FetchPhase::Over) {
+        FetchPartition& partition = found->second;
+        addOffsets(m_progress.offsetsDone, std::max(partition.position, partition.lostAt), wantedEnd(partition));
+        finish(partition);
+    }
 }
 
 void FetchPartitions::finishAll() {

@@ -7,6 +7,7 @@
 #include "core/net/fetch/fetch_partition.h"
 #include "core/schema/schema_registry.h"
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
@@ -63,6 +64,7 @@ public:
     void fail(FetchPartition& partition, FetchProblem problem);
     void failAll(const FetchProblem& problem);
     void finish(FetchPartition& partition);
+    void finishEarly(std::int32_t index);  // its reader has enough, so the rest counts as done
     void finishAll();
 
     FetchProblem problemOf(std::int16_t code, const std::string& detail = {}) const;
@@ -75,6 +77,11 @@ public:
     const FetchProgress& progress() const { return m_progress; }
 
 private:
+    std::int64_t endOffset() const { return m_options.endOffset.value_or(FetchPiece::kNoEnd); }
+    bool isAtEndOffset(const FetchPartition& partition) const {
+        return m_options.endOffset && partition.position >= *m_options.endOffset;
+    }
+    std::int64_t wantedEnd(const FetchPartition& partition) const { return std::min(partition.logEnd, endOffset()); }
     void makeOne(std::int32_t index, bool isAdded);
     void place(FetchPartition& partition);
     void reachEnd(FetchPartition& partition);

@@ -49,6 +49,8 @@ public:
     // With `follow`: a broker whose partitions are read to their end is asked only so often, and metadata is read less
     // often too. 0: at once.
     FlowSteps setFollowInterval(std::int64_t intervalNs, std::int64_t nowNs);
+    // No more of it is wanted; this takes effect with the next call that returns steps.
+    void endPartition(std::int32_t partition) { m_partitions.finishEarly(partition); }
     // No more records are wanted; Done follows once the sessions are closed.
     FlowSteps stop(std::int64_t nowNs);
 

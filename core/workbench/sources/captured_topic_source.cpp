@@ -41,6 +41,12 @@ std::optional<FetchProblem> CapturedTopicSource::read(const TopicSink& sink) {
     return std::nullopt;
 }
 
+void CapturedTopicSource::endPartition(std::int32_t partition) {
+    if (m_at < m_partitions.size() && m_partitions[m_at]->partition == partition) {
+        m_batch = m_partitions[m_at]->batches.size();
+    }
+}
+
 void CapturedTopicSource::note(const CapturedBatch& batch, CapturedRange& range) {
     if (range.firstOffset < 0) {
         range.firstOffset = batch.baseOffset;

@@ -19,6 +19,7 @@ public:
 
     std::optional<FetchProblem> read(const TopicSink& sink) override;
     void tell(TopicReadingStatus& status) const override;
+    void endPartition(std::int32_t partition) override;
     void cancel() override { m_cancel.cancel(); }
 
 private:

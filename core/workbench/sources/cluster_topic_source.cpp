@@ -10,7 +10,7 @@ namespace brokerscope {
 std::unique_ptr<TopicSource> clusterTopicSource(Workbench& workbench, const SchemaRegistry& registry,
                                                 FetchOptions options, bool wholeLog, const Limits& limits) {
     if (options.topic != kMetadataTopic) {
-        return std::make_unique<FetchTopicSource>(workbench.fetch(std::move(options)));
+        return std::make_unique<FetchTopicSource>(workbench.fetch(options), options.isolation);
     }
     return std::make_unique<MetadataTopicSource>(registry,
                                                  std::bind_front(&ClusterClient::attempt, ClusterClient(workbench)),

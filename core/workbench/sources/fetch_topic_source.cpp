@@ -33,6 +33,7 @@ std::optional<FetchProblem> FetchTopicSource::read(const TopicSink& sink) {
 bool FetchTopicSource::yield(FetchPiece piece, const TopicSink& sink) {
     note(piece);
     TopicChunk chunk{std::move(piece)};
+    chunk.isCommitted = m_isolation == IsolationLevel::ReadCommitted;
     if (!chunk.records.empty()) {
         chunk.place = {chunk.answer, nullptr, static_cast<std::uint64_t>(chunk.records.data() - chunk.answer->data())};
     }

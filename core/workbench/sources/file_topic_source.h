@@ -29,6 +29,7 @@ public:
 
     std::optional<FetchProblem> read(const TopicSink& sink) override;
     void tell(TopicReadingStatus& status) const override;
+    void endPartition(std::int32_t partition) override { m_reader.skipPartition(partition); }
     void cancel() override { m_options.cancel.cancel(); }
 
 private:

@@ -98,7 +98,7 @@ bool MetadataTopicSource::yield(const MetadataPiece& piece, const TopicSink& sin
 }
 
 std::optional<FetchProblem> MetadataTopicSource::read(const TopicSink& sink) {
-    for (bool isWanted = true; isWanted && sink.idle();) {
+    for (bool isWanted = true; isWanted && !m_hasEnded && sink.idle();) {
         rest();
         const auto request = m_reading.next();
         const auto answer = request && !m_cancel.isCancelled() ? ask(*request) : std::nullopt;
@@ -125,6 +125,7 @@ std::optional<FetchProblem> MetadataTopicSource::read(const TopicSink& sink) {
 void MetadataTopicSource::tell(TopicReadingStatus& status) const {
     status.done = static_cast<std::uint64_t>(std::max<std::int64_t>(m_reading.position(), 0));
     status.wanted = static_cast<std::uint64_t>(std::max<std::int64_t>(m_reading.end(), 0));
+    status.done = m_hasEnded ? std::max(status.done, status.wanted) : status.done;
     status.partitionsWanted = 1;
     status.problem = m_problem;
     TopicPartitionStatus partition;

@@ -26,6 +26,7 @@ public:
 
     std::optional<FetchProblem> read(const TopicSink& sink) override;
     void tell(TopicReadingStatus& status) const override;
+    void endPartition(std::int32_t /*partition*/) override { m_hasEnded = true; }
     void cancel() override { m_cancel.cancel(); }
 
 private:
@@ -40,6 +41,7 @@ private:
     Send m_send;
     FetchOptions m_options;
     bool m_yieldsSnapshot;
+    bool m_hasEnded = false;
     CancelToken m_cancel;
     std::optional<Error> m_problem;
 };

@@ -1,5 +1,6 @@
 #include "core/workbench/topics/topic_chunk.h"
 
+#include "core/base/saturated.h"
 #include "core/records/control_record.h"
 
 namespace brokerscope {
@@ -17,6 +18,16 @@ bool AbortedBatches::contains(const BatchEntry& entry) {
     const BatchHeader header = BatchHeader::read(entry.bytes);
     const auto control = header.isControl() ? firstControlRecord(*m_markers, entry) : std::nullopt;
     return m_committed.visit(header, control) == CommittedState::Aborted;
+}
+
+std::uint64_t wantedRecordCount(const WantedRows& wanted, const BatchHeader& batch) {
+    if (wanted.selected != nullptr) {
+        return wanted.selected->size();
+    }
+    const std::int64_t first = std::max(batch.baseOffset, wanted.first);
+    const std::int64_t end = std::min(batch.nextOffset(), wanted.end);
+    return static_cast<std::uint64_t>(
+        std::clamp<std::int64_t>(saturatedDifference(end, first), 0, std::max(batch.recordsCount, 0)));
 }
 
 bool forEachEntry(const TopicChunk& chunk, const std::function<bool(const TopicEntry&)>& take) {

@@ -64,6 +64,14 @@ void TopicReading::cancel() {
     m_changed.notify_all();
 }
 
+void TopicReading::stop() {
+    if (m_source->stopEarly()) {
+        setPaused(false);
+    } else {
+        cancel();
+    }
+}
+
 bool TopicReading::waitForRoom() {
     const auto mayGoOn = [this] { return m_isCancelled || (!m_isPaused && m_waiting <= kMostWaiting); };
     std::unique_lock lock(m_mutex);

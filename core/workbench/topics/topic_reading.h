@@ -35,6 +35,8 @@ public:
     void setPaused(bool isPaused);
     // Ends it; what was read stays good and may still be taken. One that is over stays what it was.
     void cancel();
+    // The same for a user: records that the source holds back still become rows, unless it is called again.
+    void stop();
 
 private:
     void run();

@@ -37,11 +37,7 @@ TopicBatch headOf(std::int32_t partition, const BatchEntry& entry) {
 bool startsWithLog(const BatchPlace& place, const WantedRows& wanted) {
     const bool isInFirstSegment = place.path == nullptr || place.path->ends_with("00000000000000000000.log");
     return place.origin == BatchOrigin::Log && isInFirstSegment && wanted.first <= 0 &&
-           wanted.fromTimestamp == WantedRows().fromTimestamp;
-}
-
-bool isWantedRow(const WantedRows& wanted, const RecordView& record) {
-    return record.offset >= wanted.first && record.offset < wanted.end && record.timestamp >= wanted.fromTimestamp;
+           wanted.fromTimestamp == WantedRows().fromTimestamp && wanted.selected == nullptr;
 }
 
 std::uint64_t recordCountOf(const BatchEntry& entry) {
@@ -106,6 +102,9 @@ bool TopicRowBuilder::isChunkFull() const {
 
 void TopicRowBuilder::addBatch(TopicBatch batch, const BatchEntry& entry, const WantedRows& wanted, bool isOutside) {
     const std::int32_t partition = batch.partition;
+    if (wanted.selected != nullptr) {
+        m_lastOffsets.erase(partition);  // what was left out before it is not missing
+    }
     // A marker may be among the offsets that were not captured, so the next one need not end the same transaction.
     if (const auto last = m_lastOffsets.find(partition); batch.place.origin != BatchOrigin::Log &&
                                                          last != m_lastOffsets.end() &&
@@ -144,7 +143,7 @@ bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const
             batch.baseOffset = std::min(batch.baseOffset, record.offset);
         }
         m_lastRead = std::max(m_lastRead, record.offset);
-        const bool isWanted = isWantedRow(wanted, record);
+        const bool isWanted = wanted.contains(record);
         if (isWanted && m_scanner->skips(record, batch.isControl)) {
             skipRow(batch, record);
             hasSkipped = true;

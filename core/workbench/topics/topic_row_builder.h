@@ -6,6 +6,7 @@
 #include "core/storage/layouts/topic_record_reader.h"
 #include "core/workbench/topics/topic_piece.h"
 
+#include <algorithm>
 #include <limits>
 #include <map>
 #include <memory>
@@ -36,11 +37,20 @@ struct TopicRowOptions {
     bool hasInfo = false;                                  // rows get TopicRow::info, and markers their group
 };
 
+// Offsets of a batch, ascending; null: all. The batches before a batch that has a selection may have been left out.
+using SelectedOffsets = std::shared_ptr<const std::vector<std::int64_t>>;
+
 // Which rows of a batch are wanted: offsets in [first, end), records from that time on.
 struct WantedRows {
     std::int64_t first = 0;
     std::int64_t end = std::numeric_limits<std::int64_t>::max();
     std::int64_t fromTimestamp = std::numeric_limits<std::int64_t>::min();
+    SelectedOffsets selected = {};
+
+    bool contains(const RecordView& record) const {
+        return record.offset >= first && record.offset < end && record.timestamp >= fromTimestamp &&
+               (selected == nullptr || std::ranges::binary_search(*selected, record.offset));
+    }
 };
 
 // A transaction that no marker has ended as far as was read.

@@ -33,6 +33,20 @@ struct TopicPartitionStatus {
     bool isHeldBack() const { return lastStableOffset >= 0 && lastStableOffset < highWatermark; }
 };
 
+// The records that were read for the latest one of each key, by what became of them.
+struct LatestCounts {
+    std::uint64_t latest = 0;
+    std::uint64_t superseded = 0;
+    std::uint64_t tombstones = 0;  // that are the last record of their key
+    std::uint64_t withoutKey = 0;
+    std::uint64_t aborted = 0;
+    std::uint64_t pending = 0;  // their transaction's marker was not read
+    std::uint64_t damagedBatches = 0;
+    bool isIncomplete = false;  // it was stopped, or records of the range could not be read
+
+    std::uint64_t records() const { return latest + superseded + tombstones + withoutKey + aborted + pending; }
+};
+
 // How far a reading is.
 struct TopicReadingStatus {
     std::uint64_t records = 0;
@@ -49,6 +63,8 @@ struct TopicReadingStatus {
     std::optional<Error> problem;                  // why it is over, or why nothing was read
     std::optional<Diagnostic> schemaProblem = {};  // see TopicRowBuilder
     std::string deleted = {};                      // see deletedRecordsText()
+    std::optional<LatestCounts> latest = {};       // if only the latest records are wanted
+    std::vector<std::string> caveats = {};         // why the records may not be what the user expects; no full stops
 
     int percent() const { return wanted == 0 ? 0 : static_cast<int>(std::min(done, wanted) * 100 / wanted); }
     bool isCaughtUp() const { return wanted > 0 && done >= wanted; }
@@ -71,6 +87,10 @@ public:
     virtual std::optional<FetchProblem> read(const TopicSink& sink) = 0;
     // What it knows of the status, also from within the sink; the rest is the reading's own.
     virtual void tell(TopicReadingStatus& status) const = 0;
+    // From within the sink: no more of the partition is wanted. Chunks that are on their way may still come.
+    virtual void endPartition(std::int32_t /*partition*/) {}
+    // From any thread, for a source that holds records back: it reads no more, and yields them. False: it holds none.
+    virtual bool stopEarly() { return false; }
     // From any thread: read() returns soon.
     virtual void cancel() = 0;
     // After read(), for a program that is about to exit: waits up to a second until its fetch sessions are closed.

@@ -64,7 +64,7 @@ Printed print(const std::vector<FetchPiece>& pieces, FetchPrinterOptions options
     {
         FetchPrinter printer(context, options);
         for (const FetchPiece& piece : pieces) {
-            printed.goesOn = printed.goesOn && printer.print(piece);
+            printed.goesOn = printed.goesOn && printer.print({piece});
         }
         printer.finish();
         printed.status = printer.status();
@@ -233,6 +233,21 @@ TEST(FetchCommand, ACountThatIsNoneIsRefusedInOneLine) {
     const auto run = runBscope({"--bootstrap", "127.0.0.1:1", "fetch", "t", "--max", "0"});
     EXPECT_EQ(run.status, 2);
     EXPECT_EQ(run.err, "bscope: --max: \"0\" is not a positive integer (see bscope help fetch)\n");
+}
+
+TEST(FetchCommand, AnImpossibleRangeIsRefusedBeforeConnecting) {
+    const std::vector<std::pair<std::vector<std::string>, std::string>> cases{
+        {{"--from", "7", "--until", "6"}, "--until 6 is before --from"},
+        {{"--from", "@2026-11-30T12:00:00Z", "--until", "@2026-11-30T11:00:00Z"}, "is before --from"},
+        {{"--until", "@1798624800"}, "1798624800000"},
+        {{"--until", "soon"}, "--until"},
+        {{"--latest", "--follow"}, "--latest cannot be used with --follow"}};
+    for (auto [words, message] : cases) {
+        words.insert(words.begin(), {"--bootstrap", "127.0.0.1:1", "fetch", "t"});
+        const auto run = runBscope(words);
+        EXPECT_EQ(run.status, 2);
+        EXPECT_NE(run.err.find(message), std::string::npos) << run.err;
+    }
 }
 
 TEST(FetchCommand, ATimeInSecondsIsRefusedInEveryOption) {

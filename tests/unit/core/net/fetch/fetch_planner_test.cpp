@@ -76,6 +76,20 @@ ScriptedFetch begun(FetchOptions options, std::int64_t start, std::int64_t end) 
     return fetch;
 }
 
+TEST(FetchPlanner, NothingIsFetchedFromTheEndOffsetOn) {
+    FetchOptions options = topic();
+    options.endOffset = 10;
+    options.follow = true;
+    ScriptedFetch fetch = begun(options, 5, 90);
+    EXPECT_EQ(fetch.progress().offsetsWanted, 5);
+    fetch.answer(fetched(0, {{0, emptyBatch(5, 11)}}));
+    ASSERT_EQ(fetch.pieces.size(), 1U);
+    EXPECT_EQ(fetch.pieces[0].endOffset, 10);
+    EXPECT_EQ(fetch.progress().offsetsDone, 5);
+    EXPECT_EQ(fetch.progress().partitionsOver, 1);
+    EXPECT_EQ(begun(options, 10, 90).progress().partitionsOver, 1);
+}
+
 TEST(FetchPlanner, ReadsFromTheBeginningToTheEndAsItWas) {
     ScriptedFetch fetch(topic());
     EXPECT_EQ(fetch.question().apiKey, 3);

@@ -1,0 +1,92 @@
+#include "core/workbench/sources/latest_topic_source.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace brokerscope {
+
+std::optional<FetchProblem> LatestTopicSource::read(const TopicSink& sink) {
+    Partitions partitions;
+    std::optional<FetchProblem> problem = collect(partitions, sink);
+    const bool isStopped = m_phase.exchange(Phase::Yielding) == Phase::Stopped;
+    if (m_cancel.isCancelled()) {
+        return problem;
+    }
+    for (auto& [partition, records] : partitions) {
+        records.finish();
+    }
+    LatestCounts& counts = m_shared.counts;
+    if (m_shared.isFull()) {
+        const std::string what = fmt::format("the memory for the latest records of {} keys ({} bytes)",
+                                             counts.latest + counts.tombstones, m_shared.bytes);
+        m_refusal = failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_shared.maxBytes)}).value();
+        return FetchProblem{*m_refusal};
+    }
+    counts.isIncomplete = isStopped || (problem && !partitions.empty()) || hasMissedRecords();
+    for (auto& [partition, records] : partitions) {
+        TopicChunk chunk;
+        chunk.topic = m_topic;
+        chunk.partition = partition;
+        if (!records.yield(chunk, sink.take, m_cancel)) {
+            break;
+        }
+    }
+    return problem;
+}
+
+std::optional<FetchProblem> LatestTopicSource::collect(Partitions& partitions, const TopicSink& sink) {
+    const auto goOn = [this](bool isWanted) {
+        if (!isWanted) {
+            m_cancel.cancel();
+        }
+        return isWanted && !m_shared.isFull();
+    };
+    const auto take = [&](TopicChunk chunk) {
+        m_topic = chunk.topic;
+        if (chunk.place.checkpoint < 0) {
+            partitions.try_emplace(chunk.partition, m_shared).first->second.add(chunk);
+        }
+        chunk.records = {};
+        return goOn(sink.take(chunk));
+    };
+    return m_source->read({take, [&] { return goOn(sink.idle()); }});
+}
+
+bool LatestTopicSource::hasMissedRecords() const {
+    TopicReadingStatus status;
+    m_source->tell(status);
+    const auto hasMissed = [](const TopicPartitionStatus& partition) {
+        const bool hasGap = partition.captured && partition.captured->missing > 0;
+        return hasGap || (partition.problem && (partition.problem->isFinal || partition.problem->isGap));
+    };
+    return m_shared.counts.damagedBatches > 0 || status.faults > 0 || std::ranges::any_of(status.partitions, hasMissed);
+}
+
+void LatestTopicSource::tell(TopicReadingStatus& status) const {
+    m_source->tell(status);
+    status.latest = m_shared.counts;
+    if (m_refusal) {
+        status.problem = m_refusal;
+    }
+    if (m_shared.counts.isIncomplete) {
+        status.caveats.emplace_back(
+            "The reading is incomplete: these are the latest records only of what was read, and a key may have a "
+            "later record or a tombstone");
+    }
+}
+
+bool LatestTopicSource::stopEarly() {
+    Phase expected = Phase::Collecting;
+    if (!m_phase.compare_exchange_strong(expected, Phase::Stopped)) {
+        return false;
+    }
+    m_source->cancel();
+    return true;
+}
+
+void LatestTopicSource::cancel() {
+    m_cancel.cancel();
+    m_source->cancel();
+}
+
+}  // namespace brokerscope
