@@ -48,6 +48,7 @@ void RecordFeed::begin(Workbench& workbench, const ReadingContext& context, cons
     m_coverage.partition = m_start.partition;
     m_coverage.group = m_search.group;
     m_coverage.hasOnlyMatches = !m_search.text.isEmpty();
+    m_coverage.hasOnlyLatest = start.isLatest;
     if (topic.isOfCluster()) {
         m_coverage.untilMs = QDateTime::currentMSecsSinceEpoch();
     }
@@ -111,7 +112,7 @@ void RecordFeed::clear() {
 
 void RecordFeed::cancel() {
     if (m_reading != nullptr) {
-        m_reading->cancel();
+        m_reading->stop();
     }
 }
 
@@ -220,6 +221,7 @@ void RecordFeed::updateCoverage(const TopicReadingStatus& status) {
     const bool isEmptyFile = status.isOver && !status.isCancelled && status.wanted == 0;
     m_coverage.hasEnd =
         (isAtEnd || isEmptyFile) && m_waiting.empty() && (!hasProblem || (status.isCancelled && isAtEnd));
+    m_coverage.hasEnd = m_coverage.hasEnd && !start.until.isSet();
     if (start.follow && isAtEnd && !status.isOver && !status.isPaused) {
         m_coverage.untilMs = RowCoverage().untilMs;
     } else if (start.follow) {

@@ -57,7 +57,7 @@ void RecordLoader::read() {
         m_parts.messages.showMessage(StatusKind::Warning, m_parts.bar.problem());
         return;
     }
-    if (m_parts.tabs.current() != TopicTabs::Tab::State || start->from == FetchFrom::BeforeEnd) {
+    if (m_parts.tabs.current() != TopicTabs::Tab::State || start->from == FetchFrom::BeforeEnd || start->isLatest) {
         m_parts.tabs.setCurrent(TopicTabs::Tab::Records);
     }
     beginReading(*start, {});
@@ -157,6 +157,10 @@ void RecordLoader::followFilter() {
         }
         return;
     }
+    if (const ReadingStart narrowed = m_parts.feed.start(); narrowed.isNarrowed()) {
+        readFrom(narrowed);
+        return;
+    }
     ReadingStart start = defaultStart();
     start.follow = m_parts.feed.start().follow && m_parts.feed.isReading();
     // Clearing a search shows the selected match among its neighbours.
@@ -180,7 +184,7 @@ void RecordLoader::widenUnlessFound() {
     const RowCoverage& coverage = m_parts.rows.model().coverage();
     const ListedTopic* topic = m_parts.picker.chosen();
     if (topic == nullptr || coverage.group.isEmpty() || m_parts.feed.search().isGroupTyped || !coverage.isWhole() ||
-        coverage.hasOnlyMatches || m_parts.rows.model().keptCount() > 0 || isKnownToBeLarge(*topic, std::nullopt)) {
+        !coverage.hasHistory() || m_parts.rows.model().keptCount() > 0 || isKnownToBeLarge(*topic, std::nullopt)) {
         return;
     }
     if (const auto partition = coverage.partition; partition && partition == defaultStart().partition) {

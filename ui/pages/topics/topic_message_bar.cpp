@@ -36,8 +36,16 @@ void TopicMessageBar::showProblems(const TopicReadingStatus& status) {
         showSchemaProblem(*status.schemaProblem);
     }
     const QString problems = problemsText(status);
+    QStringList caveats;
+    for (const std::string& caveat : status.caveats) {
+        caveats.append(QString::fromStdString(caveat) + u'.');
+    }
     const QString shown = std::exchange(m_shownProblems, problems);
-    if (shown != problems && !problems.isEmpty()) {
+    if (std::exchange(m_shownCaveats, caveats) != caveats && !caveats.isEmpty()) {
+        showMessage(StatusKind::Warning, caveats.join(u' '), problems);
+    } else if (shown != problems && status.latest && status.problem && status.problem->id == MessageId::LimitExceeded) {
+        showMessage(StatusKind::Error, problems, tr("Select one partition, or raise the limit in Settings."));
+    } else if (shown != problems && !problems.isEmpty()) {
         const bool isFinal = status.problem || std::ranges::any_of(status.partitions, [](const auto& partition) {
                                  return partition.problem && partition.problem->isFinal;
                              });
@@ -64,6 +72,7 @@ void TopicMessageBar::showDeletion(const QString& message) {
 
 void TopicMessageBar::forgetProblems() {
     m_shownProblems.clear();
+    m_shownCaveats.clear();
     m_shownDeletion.clear();
     m_hasSchemaProblem = false;
 }

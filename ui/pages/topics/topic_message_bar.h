@@ -31,6 +31,7 @@ private:
     void showSchemaProblem(const Diagnostic& problem);
 
     bool m_hasSchemaProblem = false;
+    QStringList m_shownCaveats;
     QString m_shownDeletion;
     QString m_shownProblems;
 };

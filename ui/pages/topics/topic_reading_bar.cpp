@@ -16,6 +16,7 @@
 
 #include <QDateTime>
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
@@ -51,8 +52,8 @@ std::optional<std::int64_t> offsetOf(const QString& text) {
     return isNumber && offset >= 0 ? std::optional<std::int64_t>(offset) : std::nullopt;
 }
 
-QString doubtAboutStartTime(std::int64_t ms) {
-    return QString::fromStdString(doubtAboutEpochMs("Start time", "", ms));
+QString doubtAboutTime(std::int64_t ms, std::string_view name = "Start time") {
+    return QString::fromStdString(doubtAboutEpochMs(name, "", ms));
 }
 
 // Local time unless it says otherwise, or ms since 1970. A clock time alone is the latest such moment.
@@ -60,7 +61,7 @@ std::optional<std::int64_t> timeOf(const QString& text) {
     bool isNumber = false;
     const qlonglong ms = text.trimmed().toLongLong(&isNumber);
     if (isNumber) {
-        return ms >= 0 && doubtAboutStartTime(ms).isEmpty() ? std::optional<std::int64_t>(ms) : std::nullopt;
+        return ms >= 0 && doubtAboutTime(ms).isEmpty() ? std::optional<std::int64_t>(ms) : std::nullopt;
     }
     const auto time = readTime(text.trimmed().toStdString(), localZone());
     if (!time) {
@@ -72,6 +73,33 @@ std::optional<std::int64_t> timeOf(const QString& text) {
         return todayMs;
     }
     return time->momentOn(now.addDays(-1).toMSecsSinceEpoch(), localZone());
+}
+
+std::optional<std::int64_t> positionIn(const QLineEdit& field, bool isTime) {
+    return isTime ? timeOf(field.text()) : offsetOf(field.text());
+}
+
+// A field keeps its text if that means the same.
+void showPosition(QLineEdit& field, bool isTime, std::int64_t value) {
+    if (positionIn(field, isTime) != value) {
+        const bool isDoubtful = isTime && !doubtAboutTime(value).isEmpty();
+        field.setText(isDoubtful ? QString::fromStdString(utcTime(value)) : QString::number(value));
+    }
+}
+
+void shapePositionField(QLineEdit& field, bool isTime) {
+    field.setFixedWidth(scaledToFont(isTime ? kValueWidth : kOffsetFieldWidth));
+    field.setPlaceholderText(isTime ? QStringLiteral("2026-11-30 10:41:07") : QStringLiteral("0"));
+}
+
+QString positionProblem(const QLineEdit& field, bool isTime, std::string_view timeName) {
+    if (!isTime) {
+        return TopicReadingBar::tr("Enter an offset of 0 or more, such as 1204.");
+    }
+    const QString doubt = doubtAboutTime(field.text().trimmed().toLongLong(), timeName);
+    return doubt.isEmpty()
+               ? TopicReadingBar::tr("Enter a time such as 10:41:07 or 2026-11-30 10:41:07, or epoch milliseconds.")
+               : doubt + u'.';
 }
 
 }  // namespace
@@ -99,15 +127,22 @@ void TopicReadingBar::addChoices() {
     m_from = new QPushButton(this);
     m_from->setAccessibleName(tr("Start position"));
     m_from->setMenu(new QMenu(m_from));
-    m_from->setToolTip(tr("Where reading starts"));
+    m_from->setToolTip(tr("Where reading starts and ends"));
     followFont(*m_from, [this] { m_from->setMinimumWidth(scaledToFont(kStartButtonWidth)); });
     m_value = new QLineEdit(this);
+    m_endValue = new QLineEdit(this);
+    m_endValue->setToolTip(
+        tr("Each partition ends before this offset, or before its first record at or after this time"));
+    m_endLabel = new QLabel(tr("until"), this);
+    connect(m_endValue, &QLineEdit::returnPressed, this, &TopicReadingBar::readWanted);
     connect(m_follow, &QPushButton::clicked, this, &TopicReadingBar::setFollowing);
     connect(m_from->menu(), &QMenu::aboutToShow, this, &TopicReadingBar::fillMenu);
     connect(m_value, &QLineEdit::returnPressed, this, &TopicReadingBar::readWanted);
     layout()->addWidget(m_follow);
     layout()->addWidget(m_from);
     layout()->addWidget(m_value);
+    layout()->addWidget(m_endLabel);
+    layout()->addWidget(m_endValue);
 }
 
 void TopicReadingBar::fillMenu() {
@@ -125,6 +160,13 @@ void TopicReadingBar::fillMenu() {
     }
     menu.addSeparator();
     addPartitions(*menu.addMenu(tr("Partition")));
+    addEnds(*menu.addMenu(tr("End at")));
+    markChoice(menu.addAction(tr("Latest record of each key"), this,
+                              [this] {
+                                  narrow(m_end, !m_isLatest);
+                                  Q_EMIT readWanted();
+                              }),
+               m_isLatest);
     menu.addSeparator();
     menu.addAction(tr("Reload"), this, &TopicReadingBar::readWanted);
     menu.addAction(m_isPaused ? tr("Resume") : tr("Pause"), this, &TopicReadingBar::pauseWanted)
@@ -149,9 +191,43 @@ void TopicReadingBar::addPartitions(QMenu& menu) {
     }
 }
 
+void TopicReadingBar::addEnds(QMenu& menu) {
+    const auto add = [&](const QString& name, ReadingEnd::Kind end) {
+        QAction* action = menu.addAction(name, this, [this, end] {
+            narrow(end, m_isLatest);
+            if (end == ReadingEnd::Kind::None) {
+                Q_EMIT readWanted();
+            } else {
+                m_endValue->setFocus();
+                m_endValue->selectAll();
+            }
+        });
+        markChoice(action, end == m_end);
+    };
+    add(tr("End of log"), ReadingEnd::Kind::None);
+    add(tr("Offset…"), ReadingEnd::Kind::Offset);
+    add(tr("Time…"), ReadingEnd::Kind::Timestamp);
+}
+
+// The newest records may all be after the end, and have only some of the keys.
+void TopicReadingBar::narrow(ReadingEnd::Kind end, bool isLatest) {
+    if (std::exchange(m_end, end) != end) {
+        m_endValue->clear();
+    }
+    m_isLatest = isLatest;
+    if (end != ReadingEnd::Kind::None || isLatest) {
+        m_follow->setChecked(false);
+        m_position = needsStartValue(m_position) ? m_position : FetchFrom::Beginning;
+    }
+    showPlace();
+}
+
 void TopicReadingBar::chooseFrom(FetchFrom from) {
     m_position = from;
     m_follow->setChecked(m_follow->isChecked() || from == FetchFrom::End);
+    if (m_follow->isChecked()) {
+        narrow(ReadingEnd::Kind::None, false);
+    }
     showPlace();
     if (needsStartValue(from)) {
         m_value->setFocus();
@@ -191,6 +267,7 @@ void TopicReadingBar::setTopic(const ListedTopic* topic) {
     m_name->setText(topic != nullptr ? topic->name : QString());
     m_partitions = topic != nullptr ? topic->partitionNumbers() : std::vector<int>();
     m_partition.reset();
+    narrow(ReadingEnd::Kind::None, false);
     m_position = m_firstPosition = topic != nullptr ? firstStartOf(*topic) : FetchFrom::Beginning;
     m_follow->setChecked(false);
     m_readingFacts.clear();
@@ -228,53 +305,64 @@ void TopicReadingBar::showFacts() {
 
 void TopicReadingBar::setStart(const ReadingStart& start) {
     m_partition = start.partition;
+    narrow(start.until.kind, start.isLatest);
     m_position = start.from;
-    m_value->setText(needsStartValue(start.from) ? QString::number(start.value) : QString());
-    if (start.from == FetchFrom::Timestamp && !doubtAboutStartTime(start.value).isEmpty()) {
-        m_value->setText(QString::fromStdString(utcTime(start.value)));
+    if (needsStartValue(start.from)) {
+        showPosition(*m_value, start.from == FetchFrom::Timestamp, start.value);
+    } else {
+        m_value->clear();
+    }
+    if (start.until.isSet()) {
+        showPosition(*m_endValue, m_end == ReadingEnd::Kind::Timestamp, start.until.value);
     }
     showPlace();
     m_follow->setChecked(start.follow);
 }
 
 std::optional<ReadingStart> TopicReadingBar::start() const {
-    ReadingStart start;
-    start.partition = m_partition;
-    start.from = m_position;
-    start.follow = m_follow->isChecked() && m_isLive;
-    const bool isOffset = start.from == FetchFrom::Offset;
-    if (isOffset || start.from == FetchFrom::Timestamp) {
-        const auto value = isOffset ? offsetOf(m_value->text()) : timeOf(m_value->text());
-        if (!value) {
-            return std::nullopt;
-        }
-        start.value = *value;
+    if (!problem().isEmpty()) {
+        return std::nullopt;
     }
+    ReadingStart start{m_partition, m_position, 0, m_follow->isChecked() && m_isLive, {m_end}, m_isLatest};
+    if (needsStartValue(m_position)) {
+        start.value = positionIn(*m_value, m_position == FetchFrom::Timestamp).value_or(0);
+    }
+    start.until.value = positionIn(*m_endValue, m_end == ReadingEnd::Kind::Timestamp).value_or(0);
     return start;
 }
 
 QString TopicReadingBar::problem() const {
-    if (start()) {
+    const bool isStartTime = m_position == FetchFrom::Timestamp;
+    const auto start = positionIn(*m_value, isStartTime);
+    if (needsStartValue(m_position) && !start) {
+        return positionProblem(*m_value, isStartTime, "Start time");
+    }
+    if (m_end == ReadingEnd::Kind::None) {
         return {};
     }
-    if (m_position == FetchFrom::Offset) {
-        return tr("Enter an offset of 0 or more, such as 1204.");
+    const bool isEndTime = m_end == ReadingEnd::Kind::Timestamp;
+    const auto end = positionIn(*m_endValue, isEndTime);
+    if (!end) {
+        return positionProblem(*m_endValue, isEndTime, "End time");
     }
-    const QString doubt = doubtAboutStartTime(m_value->text().trimmed().toLongLong());
-    return doubt.isEmpty() ? tr("Enter a time such as 10:41:07 or 2026-11-30 10:41:07, or epoch milliseconds.")
-                           : doubt + u'.';
+    return ReadingEnd{m_end, *end}.isBefore(m_position, start.value_or(0)) ? tr("The end is before the start.")
+                                                                           : QString();
 }
 
 void TopicReadingBar::showPlace() {
     const bool isTime = m_position == FetchFrom::Timestamp;
-    m_from->setText(startName(m_position));
-    m_value->setFixedWidth(scaledToFont(isTime ? kValueWidth : kOffsetFieldWidth));
+    const bool isEndTime = m_end == ReadingEnd::Kind::Timestamp;
+    m_from->setText(m_isLatest ? tr("%1, latest by key").arg(startName(m_position)) : startName(m_position));
+    shapePositionField(*m_value, isTime);
+    shapePositionField(*m_endValue, isEndTime);
     const bool isOverview = !m_overviewAction->text().isEmpty();
     m_overviewAction->setVisible(isOverview);
     m_from->setVisible(!isOverview);
     m_export->setVisible(!isOverview);
     m_value->setVisible(needsStartValue(m_position) && !isOverview);
-    m_value->setPlaceholderText(isTime ? QStringLiteral("2026-11-30 10:41:07") : QStringLiteral("0"));
+    m_endLabel->setVisible(m_end != ReadingEnd::Kind::None && !isOverview);
+    m_endValue->setVisible(m_end != ReadingEnd::Kind::None && !isOverview);
+    m_endValue->setAccessibleName(isEndTime ? tr("End time") : tr("End offset"));
     m_value->setAccessibleName(isTime ? tr("Start time") : tr("Start offset"));
     m_follow->setVisible(m_isLive && !isOverview);
 }

@@ -10,6 +10,7 @@
 #include <optional>
 
 class QAction;
+class QLabel;
 class QLineEdit;
 class QMenu;
 class QPushButton;
@@ -19,7 +20,8 @@ namespace brokerscope {
 class ElidedLabel;
 struct ListedTopic;
 
-// The line above a topic: its name, how much was read, and where reading starts. A choice applies at once. GUI thread.
+// The line above a topic: its name, how much was read, and where reading starts and ends. A choice applies at once.
+// GUI thread.
 class TopicReadingBar : public QWidget {
     Q_OBJECT
 
@@ -29,7 +31,7 @@ public:
     void setTopic(const ListedTopic* topic);  // null: none
     void showSize(const ListedTopic* topic);  // once it is known
     void setStart(const ReadingStart& start);
-    // Nothing: the offset or time that is written cannot be read; problem() says why.
+    // Nothing: the offset or time that is written cannot be read, or the end is before the start. problem() says why.
     std::optional<ReadingStart> start() const;
     QString problem() const;
     // Of the reading that began at `start`. Null: nothing was begun.
@@ -55,7 +57,9 @@ private:
     void addButtons();
     void fillMenu();
     void addPartitions(QMenu& menu);
+    void addEnds(QMenu& menu);
     void chooseFrom(FetchFrom from);
+    void narrow(ReadingEnd::Kind end, bool isLatest);
     void setFollowing(bool isFollowing);
     void showPlace();
     void showFacts();
@@ -64,6 +68,8 @@ private:
     ElidedLabel* m_facts = nullptr;
     QPushButton* m_from = nullptr;
     QLineEdit* m_value = nullptr;  // offset or time
+    QLabel* m_endLabel = nullptr;
+    QLineEdit* m_endValue = nullptr;
     QPushButton* m_follow = nullptr;
     QPushButton* m_export = nullptr;
     QPushButton* m_overviewAction = nullptr;
@@ -76,6 +82,8 @@ private:
     std::optional<std::int32_t> m_partition;
     FetchFrom m_position = FetchFrom::Beginning;
     FetchFrom m_firstPosition = FetchFrom::Beginning;  // of this topic
+    ReadingEnd::Kind m_end = ReadingEnd::Kind::None;
+    bool m_isLatest = false;
     bool m_isPaused = false;
     bool m_isLive = false;  // of the cluster, which has more records later
     bool m_isReading = false;

@@ -304,11 +304,12 @@ void TopicsPage::reload() {
     }
     if (m_tabs->current() == TopicTabs::Tab::Overview) {
         m_tabs->overview().reload();
-    } else if (const ReadingStart start = m_feed->start(); hasReading() && !(start.follow && isReading())) {
+    } else if (ReadingStart start = m_feed->start(); hasReading() && !(start.follow && isReading())) {
         RecordOptions options = m_feed->options();
         // Nothing follows the new end.
-        m_loader->readFrom(
-            {start.partition, start.from == FetchFrom::End ? firstStartOf(*topic) : start.from, start.value}, options);
+        start.from = start.from == FetchFrom::End ? firstStartOf(*topic) : start.from;
+        start.follow = false;
+        m_loader->readFrom(start, options);
         m_rows->awaitLast();
     }
     showTab();

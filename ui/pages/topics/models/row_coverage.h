@@ -23,6 +23,7 @@ struct RowCoverage {
     std::optional<std::int32_t> partition;  // nothing: all
     QString group;                          // only its records are rows; empty: those of all groups
     bool hasOnlyMatches = false;            // of a filter
+    bool hasOnlyLatest = false;             // of each key
     bool hasStart = true;                   // no earlier record was left out or dropped
     bool hasEnd = true;
     // Records that were written later than this, in ms since 1970, may be missing in spite of `hasEnd`.
@@ -43,7 +44,7 @@ struct RowCoverage {
     bool isSearch() const { return hasOnlyMatches || !group.isEmpty(); }
     bool isWhole() const { return hasStart && hasEnd; }
     // Whether the rows give the right state, of the group or of all, up to the last of them.
-    bool hasHistory() const { return hasStart && !hasOnlyMatches; }
+    bool hasHistory() const { return hasStart && !hasOnlyMatches && !hasOnlyLatest; }
 };
 
 }  // namespace brokerscope

@@ -6,6 +6,7 @@
 #include "core/workbench/sources/captured_topic_source.h"
 #include "core/workbench/sources/cluster_topic_source.h"
 #include "core/workbench/sources/file_topic_source.h"
+#include "core/workbench/sources/narrowed_source.h"
 #include "core/workbench/workbench.h"
 #include "ui/pages/topics/models/topic_list_model.h"
 
@@ -28,7 +29,9 @@ TopicNameOf topicNamesOf(std::shared_ptr<const ClusterSnapshot> snapshot) {
     };
 }
 
-std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingContext& context, const ListedTopic& topic,
+namespace {
+
+std::unique_ptr<TopicSource> wholeSource(Workbench& workbench, const ReadingContext& context, const ListedTopic& topic,
                                          const ReadingStart& start, KeptResponses kept) {
     WantedRows wanted;
     wanted.first = start.from == FetchFrom::Offset ? start.value : 0;
@@ -54,14 +57,23 @@ std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingCont
                                                               (start.partition ? 1 : std::max(topic.partitions, 1)))
                         : start.value;
     options.follow = start.follow;
+    options.endOffset = start.until.offset();
     options.isInternal = true;
-    options.keepsLargeResponses = kept == KeptResponses::All;
+    options.keepsLargeResponses = kept == KeptResponses::All && !start.isLatest;
     // The state of an internal topic includes its open transactions.
     if (internalTopicOf(context.registry(), options.topic).empty()) {
         options.isolation = workbench.settings().isolation;
     }
     return clusterTopicSource(workbench, context.registry(), std::move(options), start.from == FetchFrom::Beginning,
                               context.limits());
+}
+
+}  // namespace
+
+std::unique_ptr<TopicSource> topicSource(Workbench& workbench, const ReadingContext& context, const ListedTopic& topic,
+                                         const ReadingStart& start, KeptResponses kept) {
+    return narrowedSource(wholeSource(workbench, context, topic, start, kept), start.until, start.isLatest,
+                          context.limits());
 }
 
 std::int64_t bytesOf(const ListedTopic& topic, std::optional<std::int32_t> partition) {

@@ -1,5 +1,6 @@
 #include "ui/pages/topics/models/topic_words.h"
 
+#include "core/workbench/sources/narrowed_source.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 
@@ -91,14 +92,26 @@ std::uint64_t offsetsInLog(const TopicReadingStatus& status) {
     return count;
 }
 
+QString latestText(const TopicReadingStatus& status) {
+    const QString read = countText(status.latest->records(), TopicWords::tr("record"), TopicWords::tr("records"));
+    if (status.records == 0 && (!status.isOver || status.problem)) {
+        return TopicWords::tr("%1 read").arg(read);
+    }
+    return TopicWords::tr("%1 latest of %2").arg(grouped(static_cast<std::int64_t>(status.records)), read);
+}
+
 QString extentText(const TopicReadingStatus& status, const ReadingStart& start) {
     const std::uint64_t offsets = offsetsInLog(status);
     const QString where = start.partition ? TopicWords::tr(" in partition %1").arg(*start.partition) : QString();
+    if (status.latest) {
+        return latestText(status) + where;
+    }
     // A partition reports its bounds with its first records.
     const bool hasAllBounds = std::ssize(status.partitions) >= status.partitionsWanted ||
                               (start.from == FetchFrom::BeforeEnd && status.isCaughtUp());
     const bool isCatchingUp = start.follow && !status.isCaughtUp();
-    if ((!isPartialReading(status, start) && !isCatchingUp) || offsets <= status.records || !hasAllBounds) {
+    const bool isWhole = !isPartialReading(status, start) && !isCatchingUp && !start.until.isSet();
+    if (isWhole || offsets <= status.records || !hasAllBounds) {
         return countText(status.records, TopicWords::tr("record"), TopicWords::tr("records")) + where;
     }
     const QString share =
@@ -207,6 +220,8 @@ QString progressText(const TopicReadingStatus& status, const ReadingStart& start
         parts.append(TopicWords::tr("paused"));
     } else if (status.problem) {
         parts.append(TopicWords::tr("failed"));
+    } else if (status.latest && status.latest->isIncomplete) {
+        parts.append(TopicWords::tr("incomplete"));
     } else if (!status.isOver && (!start.follow || status.done < status.wanted)) {
         parts.append(status.isCaughtUp() ? TopicWords::tr("decoding")
                                          : TopicWords::tr("reading %1 %").arg(status.percent()));
@@ -216,9 +231,14 @@ QString progressText(const TopicReadingStatus& status, const ReadingStart& start
 
 QString stabilityText(const TopicReadingStatus& status, const QString& transactionalId) {
     QStringList parts;
+    if (const std::string omitted = status.latest && !status.problem ? omittedRecordsText(*status.latest) : "";
+        !omitted.empty()) {
+        parts.append(TopicWords::tr("Not shown: %1").arg(QString::fromStdString(omitted)));
+    }
+    bool isFirst = true;
     for (const TopicPartitionStatus& partition : status.partitions) {
         if (partition.isHeldBack() && parts.size() < kMostNamed) {
-            parts.append(heldBack(partition, parts.isEmpty() ? transactionalId : QString()));
+            parts.append(heldBack(partition, std::exchange(isFirst, false) ? transactionalId : QString()));
         }
     }
     for (const TopicPartitionStatus& partition : status.partitions) {

@@ -95,10 +95,11 @@ void KeyHistoryPanel::show(const TopicRowsModel::Place& place, std::shared_ptr<S
     m_offer->setVisible(m_history != nullptr && (!m_coverage.hasHistory() || isStopped) &&
                         (!m_hasDroppedRows || m_coverage.hasOnlyMatches));
     m_offer->setText(withSize(tr("Read the whole history"), m_coverage.partition ? m_coverage.partitionBytes : -1));
-    if (m_history != nullptr && m_coverage.hasOnlyMatches) {
+    if (m_history != nullptr && (m_coverage.hasOnlyMatches || m_coverage.hasOnlyLatest)) {
         m_history.reset();
         m_isDue = false;
-        say(tr("Only the records that match the filter were kept."));
+        say(m_coverage.hasOnlyLatest ? tr("Only the latest record of each key was kept.")
+                                     : tr("Only the records that match the filter were kept."));
         return;
     }
     if (m_history == nullptr) {

@@ -7,6 +7,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
 
@@ -69,6 +70,33 @@ TEST_F(TopicReadingBarTest, FollowStartsAtOnceWithTheNewestRecords) {
     EXPECT_EQ(bar.start()->from, FetchFrom::BeforeEnd);
     bar.follow().click();
     EXPECT_EQ(stopped.size(), 1);
+}
+
+TEST_F(TopicReadingBarTest, AnEndBeforeTheStartIsRefused) {
+    bar.setStart({std::nullopt, FetchFrom::Offset, 7, false, {ReadingEnd::Kind::Offset, 9}});
+    EXPECT_EQ(bar.start().value_or(ReadingStart()).until.offset(), 9);
+    bar.setStart({std::nullopt, FetchFrom::Offset, 7, false, {ReadingEnd::Kind::Offset, 6}});
+    EXPECT_FALSE(bar.start());
+    EXPECT_EQ(bar.problem().toStdString(), "The end is before the start.");
+}
+
+TEST_F(TopicReadingBarTest, TheLatestRecordsAreReadFromTheOldestAndNotFollowed) {
+    const ListedTopic topic{QStringLiteral("orders"), 1};
+    bar.setTopic(&topic);
+    bar.follow().click();
+    for (QMenu* menu : bar.findChildren<QMenu*>()) {
+        Q_EMIT menu->aboutToShow();
+    }
+    for (QAction* action : bar.findChildren<QAction*>()) {
+        if (action->text() == u"Latest record of each key") {
+            action->trigger();
+        }
+    }
+    const ReadingStart latest = bar.start().value_or(ReadingStart());
+    EXPECT_TRUE(latest.isLatest && !latest.follow && latest.from == FetchFrom::Beginning);
+    bar.follow().click();
+    const ReadingStart followed = bar.start().value_or(ReadingStart());
+    EXPECT_TRUE(!followed.isLatest && followed.follow && followed.from == FetchFrom::BeforeEnd);
 }
 
 TEST(TopicWords, CountsSayHowMuchOfTheLogWasRead) {

@@ -234,6 +234,21 @@ TEST_F(TopicsPageTest, WhereToBeginIsReadFromWhatIsWritten) {
     EXPECT_LE(agoMs, 25 * 3'600'000) << "the latest such time";
 }
 
+TEST_F(TopicsPageTest, TheLatestRecordsBeforeAnEndAreNoHistory) {
+    WrittenBatch batch;
+    batch.records = {plainRecord("o-1", "shipped"), plainRecord("o-2", std::nullopt), plainRecord("o-1", "returned")};
+    logs.write("orders-1", sealed(batch, 7));
+    openLogs();
+    page.picker().choose(QStringLiteral("orders"), TopicOrigin::Files);
+    page.bar().setStart({.partition = {}, .until = {ReadingEnd::Kind::Offset, 9}, .isLatest = true});
+    page.loader().read();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.bar().facts() == u"1 latest of 4 records"; }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return rows().rowCount() == 1; }));
+    EXPECT_EQ(cell(0, TopicRowsModel::OffsetColumn), QStringLiteral("7"));
+    EXPECT_EQ(page.rows().stability().toStdString(), "Not shown: 2 superseded records, 1 tombstone");
+    EXPECT_FALSE(rows().coverage().hasHistory() || rows().coverage().hasEnd);
+}
+
 TEST_F(TopicsPageTest, ShownRecordsAreSaved) {
     openLogs();
     readTopic(QStringLiteral("__consumer_offsets"));
