@@ -5,6 +5,7 @@
 #include "core/schema/definitions/api_keys.h"
 #include "core/workbench/workbench.h"
 #include "tests/support/open_source.h"
+#include "tests/unit/core/workbench/state/answer_lines.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "ui/pages/compose/conversation/produce_dialog.h"
 #include "ui/pages/groups/groups_link.h"
@@ -272,8 +273,8 @@ TEST_F(TopicsOfTheWindow, TheOverviewListsAGroupAndLeadsToItsPartition) {
     EXPECT_FALSE(page().hasReading()) << "it needs no rows";
     EXPECT_EQ(std::ssize(overview.offsets().bars().bars()), page().picker().chosen()->partitions);
     EXPECT_EQ(overview.recordsOf(QString::fromStdString(group)), 2U);
-    const std::vector<ResetOverview>& resets = overview.survey()->offsets.resets;
-    const auto reset = std::ranges::find(resets, group, &ResetOverview::group);
+    const auto resets = answerRows<GroupReset>(overview.survey()->answers);
+    const auto reset = std::ranges::find(resets, group, &GroupReset::group);
     ASSERT_NE(reset, resets.end());
     EXPECT_EQ(reset->offsetsBack, 40U);
     Q_EMIT overview.groupRequested(QString::fromStdString(group), reset->first.partition);

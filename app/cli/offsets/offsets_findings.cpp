@@ -1,10 +1,9 @@
 #include "app/cli/offsets/offsets_findings.h"
 
-#include "app/cli/offsets/answer_sentence.h"
 #include "app/cli/support/counted.h"
 #include "core/base/strings/utc_time.h"
-#include "core/storage/consumer_offsets/fact_list.h"
 #include "core/text/formats/assignment_text.h"
+#include "core/text/records/answer_text.h"
 #include "core/value/json_object.h"
 #include "core/workbench/comparison/hanging_producers.h"
 #include "core/workbench/comparison/state_reads.h"
@@ -17,7 +16,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <ostream>
-#include <type_traits>
 
 namespace brokerscope {
 namespace {
@@ -33,66 +31,6 @@ std::string_view changeWord(const ObjectDifference& difference) {
 std::int64_t nowMs() {
     using namespace std::chrono;
     return duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
-}
-
-void writeValue(FactJson& json, const AnswerValue& value) {
-    std::visit(
-        [&json](const auto& one) {
-            using Value = std::decay_t<decltype(one)>;
-            if constexpr (std::is_same_v<Value, std::string>) {
-                json.text(one);
-            } else if constexpr (std::is_same_v<Value, double>) {
-                json.real(one);
-            } else if constexpr (std::is_same_v<Value, bool>) {
-                json.flag(one);
-            } else if constexpr (std::is_same_v<Value, std::int64_t>) {
-                json.number(one);
-            } else if constexpr (std::is_same_v<Value, RecordPlace>) {
-                json.text(placeText(one));
-            } else {
-                json.array(one, [&json](const std::string& each) { json.text(each); });
-            }
-        },
-        value);
-}
-
-void printRow(const CommandContext& context, TopicQuestion question, const AnswerRow& row, bool isJson) {
-    if (!isJson) {
-        context.line(fmt::format("{}: {}", answerName(question), answerSentence(question, row)));
-        return;
-    }
-    std::string line;
-    {
-        JsonObject object(line);
-        object.add("answer", answerName(question));
-        for (const AnswerFact& fact : row.facts) {
-            FactJson json;
-            writeValue(json, fact.value);
-            object.addJson(fact.name, json.take());
-        }
-    }
-    context.line(line);
-}
-
-void printAnswer(const CommandContext& context, const TopicAnswer& answer, bool isJson) {
-    for (const AnswerRow& row : answer.rows) {
-        printRow(context, answer.question, row, isJson);
-    }
-    if (answer.left == 0) {
-        return;
-    }
-    if (!isJson) {
-        context.line(fmt::format("more: {} more of type {}", answer.left, answerName(answer.question)));
-        return;
-    }
-    std::string line;
-    {
-        JsonObject object(line);
-        object.add("answer", "more");
-        object.add("of", answerName(answer.question));
-        object.add("number", answer.left);
-    }
-    context.line(line);
 }
 
 // Nothing: not every broker answered, which is said.
@@ -265,7 +203,9 @@ int printAnswers(const CommandContext& context, OffsetsSource& source, const Sta
         options.hanging = hangingOf(context, source.cluster(), asked);
     }
     for (const TopicAnswer& answer : collector.answers(state.fold(), options).answers) {
-        printAnswer(context, answer, printing.isJson);
+        for (const std::string& line : answerOutput(answer, printing.isJson)) {
+            context.line(line);
+        }
     }
     context.streams.out.flush();
     if (const std::string caveat = source.topicsCaveat(); !caveat.empty()) {

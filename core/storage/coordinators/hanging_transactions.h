@@ -18,6 +18,7 @@ struct OpenTransaction {
     // Longer than its timeout, which a coordinator should have ended: nobody did, or markers cannot be written.
     bool isHanging = false;
     std::int64_t sinceMs = -1;  // what openMs counts from, ms since 1970
+    bool isLowerBound = false;  // openMs ends at the last record, because the present is not known
 };
 
 // The open ones at a time, the longest first.

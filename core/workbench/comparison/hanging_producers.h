@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/storage/coordinators/producer_transaction.h"
 #include "core/workbench/comparison/state_questions.h"
-#include "core/workbench/state/producer_transaction.h"
 
 #include <cstdint>
 #include <functional>

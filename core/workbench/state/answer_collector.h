@@ -3,10 +3,10 @@
 #include "core/investigation/topic_files/topic_state_fold.h"
 #include "core/storage/consumer_offsets/commit_activity.h"
 #include "core/storage/consumer_offsets/group_answers.h"
+#include "core/storage/coordinators/producer_transaction.h"
 #include "core/storage/history/record_sizes.h"
+#include "core/storage/history/topic_answers.h"
 #include "core/workbench/state/offsets_survey.h"
-#include "core/workbench/state/producer_transaction.h"
-#include "core/workbench/state/topic_answers.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -54,7 +54,7 @@ public:
     // Once all was folded and the fold is finished.
     TopicAnswers answers(const TopicStateFold& fold, const AnswerOptions& options) const;
     // Likewise. Empty for any topic but __consumer_offsets.
-    OffsetsOverview overview(const TopicStateFold& fold) const;
+    OffsetsOverview overview(const TopicStateFold& fold, const AnswerOptions& options) const;
 
 private:
     const TopicRecordReader& m_reader;

@@ -1,36 +1,8 @@
 #include "core/workbench/state/answer_fold.h"
 
-#include "core/groups/lag/progress_verdicts.h"
 #include "core/storage/history/make_topic_state.h"
 
-#include <algorithm>
-
 namespace brokerscope {
-namespace {
-
-// A healthy transactional client nearly always has a transaction open.
-void markOverdueTransactions(OffsetsOverview& overview, std::int64_t nowMs) {
-    for (OpenOffsetsTransaction& transaction : overview.transactions) {
-        if (transaction.startMs < 0) {
-            continue;
-        }
-        transaction.openMs = std::max(transaction.openMs, std::max(nowMs, transaction.startMs) - transaction.startMs);
-        transaction.isOverdue = transaction.openMs >= kMaxUsualTransactionMs;
-        if (!transaction.isOverdue) {
-            continue;
-        }
-        const std::int32_t number = transaction.first.partition;
-        const auto partition = std::ranges::find(overview.partitions, number, &PartitionOverview::partition);
-        partition->blockedBytes = std::max(partition->blockedBytes, transaction.blockedBytes);
-        for (const std::string& id : transaction.groups) {
-            for (GroupOverview& group : std::ranges::equal_range(overview.groups, id, {}, &GroupOverview::id)) {
-                group.isBlocked = group.isBlocked || group.partition == number;
-            }
-        }
-    }
-}
-
-}  // namespace
 
 struct AnswerFold::Parts {
     Parts(const TopicRecordReader& reader, const InternalTopicFacts& topic, const Limits& limits)
@@ -89,9 +61,7 @@ TopicAnswers AnswerFold::answers(const AnswerOptions& options) const {
 }
 
 OffsetsOverview AnswerFold::overview(const AnswerOptions& options) const {
-    OffsetsOverview overview = m_parts->collector.overview(m_parts->fold);
-    markOverdueTransactions(overview, options.nowMs);
-    return overview;
+    return m_parts->collector.overview(m_parts->fold, options);
 }
 
 }  // namespace brokerscope

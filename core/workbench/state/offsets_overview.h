@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/storage/layouts/record_place.h"
+#include "core/storage/history/topic_answers.h"
 
 #include <cstdint>
 #include <string>
@@ -42,35 +42,12 @@ struct PartitionOverview {
     std::int64_t ratePeriodMs = 0;   // what the rates of its groups are over, from rateSinceMs on
 };
 
-// A transaction without a marker.
-struct OpenOffsetsTransaction {
-    RecordPlace first;
-    std::int64_t producerId = -1;
-    std::int64_t startMs = -1;
-    std::vector<std::string> groups;  // whose commits it holds
-    std::uint64_t blockedBytes = 0;   // of the partition, from `first` on
-    std::int64_t openMs = 0;          // until now, or else until the last record of its partition
-    bool isOverdue = false;           // by the limit of the verdict `blocked`
-};
-
-struct ResetOverview {
-    std::string group;
-    RecordPlace first;
-    std::int64_t timestampMs = -1;
-    std::uint64_t partitionsBack = 0;
-    std::uint64_t partitionsForward = 0;
-    std::uint64_t offsetsBack = 0;  // summed over those partitions
-    std::uint64_t offsetsForward = 0;
-};
-
 struct OffsetsOverview {
-    std::vector<GroupOverview> groups;                 // by id, removed ones too
-    std::vector<PartitionOverview> partitions;         // ascending; those with a batch
-    std::vector<OpenOffsetsTransaction> transactions;  // the oldest first
-    std::vector<ResetOverview> resets;                 // the latest first
-    std::uint64_t droppedResets = 0;                   // older ones beyond the limit
-    std::uint64_t otherBackwardCommits = 0;            // records that are not part of a reset
-    std::int64_t latestMs = -1;                        // of any record
+    std::vector<GroupOverview> groups;                                    // by id, removed ones too
+    std::vector<PartitionOverview> partitions;                            // ascending; those with a batch
+    std::vector<std::shared_ptr<const OffsetsTransaction>> transactions;  // the oldest first
+    std::uint64_t otherBackwardCommits = 0;                               // records that are not part of a reset
+    std::int64_t latestMs = -1;                                           // of any record
 };
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "core/workbench/state/offsets_survey.h"
 
+#include "core/groups/lag/progress_verdicts.h"
 #include "core/investigation/topic_files/log_start.h"
 #include "core/storage/consumer_offsets/fact_slot.h"
 #include "core/storage/consumer_offsets/group_topic_state.h"
@@ -36,6 +37,17 @@ void addRates(const CommitActivity& activity, OffsetsOverview& overview) {
         const RatePeriod period = activity.ratePeriod(partition.partition);
         partition.rateSinceMs = period.sinceMs;
         partition.ratePeriodMs = period.lengthMs;
+    }
+}
+
+void markBlocked(OffsetsOverview& overview, const OffsetsTransaction& transaction) {
+    const std::int32_t number = transaction.first.partition;
+    const auto partition = std::ranges::find(overview.partitions, number, &PartitionOverview::partition);
+    partition->blockedBytes = std::max(partition->blockedBytes, transaction.blockedBytes);
+    for (const std::string& id : transaction.groups) {
+        for (GroupOverview& group : std::ranges::equal_range(overview.groups, id, {}, &GroupOverview::id)) {
+            group.isBlocked = group.isBlocked || group.partition == number;
+        }
     }
 }
 
@@ -129,8 +141,6 @@ void OffsetsSurvey::addGroups(const Partition& partition, const GroupStateReplay
         for (const RecordedReset& reset : known.resets) {
             backInResets += reset.partitionsBack;
             group.lastResetMs = reset.timestampMs;
-            overview.resets.push_back({id, reset.first, reset.timestampMs, reset.partitionsBack,
-                                       reset.partitionsForward, reset.offsetsBack, reset.offsetsForward});
         }
         const std::uint64_t backward = activity.backwardCount(id);
         overview.otherBackwardCommits += backward - std::min(backward, backInResets);
@@ -141,7 +151,7 @@ void OffsetsSurvey::addGroups(const Partition& partition, const GroupStateReplay
     }
 }
 
-void OffsetsSurvey::addTransactions(const Partition& partition, const GroupStateReplay& replay,
+void OffsetsSurvey::addTransactions(const Partition& partition, const GroupStateReplay& replay, std::int64_t nowMs,
                                     OffsetsOverview& overview) {
     std::map<std::int64_t, std::vector<std::string>> groupsByProducer;
     for (const GroupState* group : replay.groups()) {
@@ -153,20 +163,24 @@ void OffsetsSurvey::addTransactions(const Partition& partition, const GroupState
         }
     }
     for (const auto& [producerId, firstOffset] : replay.pending().open()) {
-        OpenOffsetsTransaction& transaction = overview.transactions.emplace_back();
-        transaction.first = {replay.partition(), firstOffset, -1};
-        transaction.producerId = producerId;
-        transaction.groups = groupsByProducer[producerId];
+        OffsetsTransaction transaction{
+            {replay.partition(), firstOffset, -1}, producerId, -1, groupsByProducer[producerId]};
         if (const auto start = partition.transactions.find(producerId); start != partition.transactions.end()) {
             const std::uint64_t bytes = replay.counts().bytes;
             transaction.startMs = start->second.timestampMs;
             transaction.blockedBytes = bytes - start->second.bytesBefore.value_or(bytes);
-            transaction.openMs = partition.latestMs - std::max<std::int64_t>(transaction.startMs, 0);
         }
+        if (transaction.startMs >= 0) {
+            transaction.openMs = std::max(partition.latestMs, nowMs) - transaction.startMs;
+            // A healthy transactional client nearly always has a transaction open.
+            transaction.isOverdue = transaction.openMs >= kMaxUsualTransactionMs;
+        }
+        overview.transactions.push_back(std::make_shared<const OffsetsTransaction>(std::move(transaction)));
     }
 }
 
-OffsetsOverview OffsetsSurvey::overview(const TopicStateFold& fold, const CommitActivity& activity) const {
+OffsetsOverview OffsetsSurvey::overview(const TopicStateFold& fold, const CommitActivity& activity,
+                                        std::int64_t nowMs) const {
     OffsetsOverview overview;
     for (const auto& [number, state] : fold.states()) {
         const auto* groups = dynamic_cast<const GroupTopicState*>(state.get());
@@ -179,17 +193,32 @@ OffsetsOverview OffsetsSurvey::overview(const TopicStateFold& fold, const Commit
         sizes.records = state->counts().records;
         sizes.bytes = state->counts().bytes;
         addGroups(partition->second, groups->replay(), activity, overview);
-        addTransactions(partition->second, groups->replay(), overview);
+        addTransactions(partition->second, groups->replay(), nowMs, overview);
     }
     std::ranges::stable_sort(overview.groups, {}, &GroupOverview::id);
-    std::ranges::sort(overview.transactions, {},
-                      [](const OpenOffsetsTransaction& one) { return std::tuple(one.startMs, one.first); });
-    std::ranges::sort(overview.resets, std::ranges::greater(),
-                      [](const ResetOverview& one) { return std::tuple(one.timestampMs, one.first); });
+    std::ranges::sort(overview.transactions, {}, [](const auto& one) { return std::tuple(one->startMs, one->first); });
+    for (const auto& transaction : overview.transactions) {
+        if (transaction->isOverdue) {
+            markBlocked(overview, *transaction);
+        }
+    }
     addRates(activity, overview);
-    overview.droppedResets = droppedResets({});
     overview.latestMs = fold.latestMs();
     return overview;
+}
+
+std::vector<GroupReset> OffsetsSurvey::resets() const {
+    std::vector<GroupReset> all;
+    for (const auto& [number, partition] : m_partitions) {
+        for (const auto& [id, group] : partition.groups) {
+            for (const RecordedReset& reset : group.resets) {
+                all.push_back({reset, id});
+            }
+        }
+    }
+    std::ranges::sort(all, std::ranges::greater(),
+                      [](const GroupReset& one) { return std::tuple(one.timestampMs, one.first); });
+    return all;
 }
 
 std::uint64_t OffsetsSurvey::droppedResets(const std::set<std::string>& groups) const {

@@ -26,8 +26,9 @@ public:
     void takeRecord(std::int32_t partition, const RecordView& view, const BatchContext& batch);
     void takeOperation(const GroupOperation& operation);
 
-    // Once the fold is finished.
-    OffsetsOverview overview(const TopicStateFold& fold, const CommitActivity& activity) const;
+    // Once the fold is finished. `nowMs`: as in AnswerOptions.
+    OffsetsOverview overview(const TopicStateFold& fold, const CommitActivity& activity, std::int64_t nowMs) const;
+    std::vector<GroupReset> resets() const;  // the latest first
     // Of these groups; empty: of all.
     std::uint64_t droppedResets(const std::set<std::string>& groups) const;
 
@@ -55,7 +56,8 @@ private:
     void takeCommit(Group& group, const GroupOperation& operation, const GroupStateChange& change);
     static void addGroups(const Partition& partition, const GroupStateReplay& replay, const CommitActivity& activity,
                           OffsetsOverview& overview);
-    static void addTransactions(const Partition& partition, const GroupStateReplay& replay, OffsetsOverview& overview);
+    static void addTransactions(const Partition& partition, const GroupStateReplay& replay, std::int64_t nowMs,
+                                OffsetsOverview& overview);
 
     std::map<std::int32_t, Partition> m_partitions;
     std::vector<RecordedReset> m_changes;  // reused

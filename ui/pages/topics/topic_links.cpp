@@ -158,8 +158,9 @@ void TopicLinks::showOverviewLink(const QString& group, int partition, qint64 of
     const bool fitsInRows =
         m_parts.tabs.overview().recordsOf(group) <= kNewestInternalRecords || isKnownToBeSmall(topic, partition);
     if (offset < 0) {
-        m_loader.readGroup(
-            {partition, fitsInRows || !topic.isOfCluster() ? FetchFrom::Beginning : FetchFrom::BeforeEnd}, true);
+        m_loader.readGroup({partition >= 0 ? partition : groupStartOf(topic, group).partition,
+                            fitsInRows || !topic.isOfCluster() ? FetchFrom::Beginning : FetchFrom::BeforeEnd},
+                           true);
         return;
     }
     if (fitsInRows) {

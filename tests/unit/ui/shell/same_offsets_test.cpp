@@ -1,4 +1,5 @@
 // The Topics page concludes what bscope does from a log that has many more records than the page keeps rows.
+#include "tests/unit/core/workbench/state/answer_lines.h"
 #include "tests/unit/core/workbench/state/offsets_log.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/pages/topics/overview/offsets_overview_panel.h"
@@ -181,6 +182,7 @@ protected:
 
 TEST_F(SameOffsets, TheOverviewHasTheAnswersOfBscope) {
     const OffsetsOverview& overview = openOverview().offsets;
+    const auto resets = answerRows<GroupReset>(openOverview().answers);
     std::map<std::string, int> compared;
     for (const nlohmann::json& answer : runOffsets({"--answers"})) {
         const std::string kind = answer["answer"];
@@ -192,10 +194,10 @@ TEST_F(SameOffsets, TheOverviewHasTheAnswersOfBscope) {
             EXPECT_EQ(group->records, answer["records"]);
             EXPECT_EQ(group->recordsPerSecond, answer["perSecond"]);
         } else if (kind == "reset") {
-            EXPECT_EQ(overview.resets.at(0).group, answer["group"].get<std::string>());
-            EXPECT_EQ(overview.resets.at(0).offsetsBack, answer["offsetsBack"]);
+            EXPECT_EQ(resets.at(0).group, answer["group"].get<std::string>());
+            EXPECT_EQ(resets.at(0).offsetsBack, answer["offsetsBack"]);
         } else if (kind == "pendingOffset") {
-            EXPECT_EQ(overview.transactions.at(0).blockedBytes, answer["blockedBytes"]);
+            EXPECT_EQ(overview.transactions.at(0)->blockedBytes, answer["blockedBytes"]);
         }
     }
     EXPECT_EQ(compared["hottestCommitter"], 4);

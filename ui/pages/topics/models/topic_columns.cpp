@@ -48,28 +48,13 @@ public:
                                                                    : text(line, line.row.group);
     }
 
-    static QString resetText(const RecordedReset& reset) {
-        const auto move = [](const QString& text, std::uint64_t partitions, std::uint64_t offsets) {
-            return text.arg(countText(partitions, tr("partition"), tr("partitions")),
-                            countText(offsets, tr("offset"), tr("offsets")));
-        };
-        QStringList moves;
-        if (reset.partitionsBack > 0) {
-            moves += move(tr("%1 moved back by %2"), reset.partitionsBack, reset.offsetsBack);
-        }
-        if (reset.partitionsForward > 0) {
-            moves += move(tr("%1 moved forward by %2"), reset.partitionsForward, reset.offsetsForward);
-        }
-        return tr("Reset: %1").arg(moves.join(QStringLiteral(", ")));
-    }
-
     static QString info(const TopicLine& line) {
         if (line.heading == nullptr) {
             return text(line, line.row.info);
         }
         const QString arrow = line.heading->isExpanded ? QStringLiteral("▾") : QStringLiteral("▸");
         if (line.heading->reset) {
-            return arrow + u' ' + resetText(*line.heading->reset);
+            return arrow + u' ' + tr("Reset: %1").arg(resetMovesText(*line.heading->reset));
         }
         const bool endsOnOtherDay = QDateTime::fromMSecsSinceEpoch(line.row.timestamp).date() !=
                                     QDateTime::fromMSecsSinceEpoch(line.lastTimestamp).date();

@@ -1,5 +1,6 @@
 #include "ui/pages/topics/models/topic_words.h"
 
+#include "core/text/records/answer_text.h"
 #include "core/workbench/sources/narrowed_source.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/exchanges/exchange_texts.h"
@@ -187,6 +188,10 @@ bool isPartialReading(const TopicReadingStatus& status, const ReadingStart& star
 
 bool hasUnreadEnd(const TopicReadingStatus& status) {
     return status.isCancelled || status.problem || status.done < status.wanted;
+}
+
+QString resetMovesText(const RecordedReset& reset) {
+    return QString::fromStdString(resetMoves(reset, [](std::int64_t number) { return grouped(number).toStdString(); }));
 }
 
 QString clockOrDateText(std::int64_t ms) {

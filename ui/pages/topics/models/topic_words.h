@@ -24,6 +24,7 @@ bool isPartialReading(const TopicReadingStatus& status, const ReadingStart& star
 bool hasUnreadEnd(const TopicReadingStatus& status);
 // "04:55:30" of today, else with the date; empty for -1.
 QString clockOrDateText(std::int64_t ms);
+QString resetMovesText(const RecordedReset& reset);  // see resetMoves()
 // "orders-3 · log start 0 · high watermark 289"; empty: they are not known.
 QString boundsText(const QString& topic, const TopicReadingStatus& status, std::int32_t partition);
 

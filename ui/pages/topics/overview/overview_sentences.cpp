@@ -26,9 +26,9 @@ public:
 
     std::vector<OverviewSentence> write(const TransactionalIdOf& transactionalIdOf) {
         addIncompleteness();
-        for (const OpenOffsetsTransaction& transaction : m_survey.offsets.transactions) {
-            if (transaction.isOverdue) {
-                addTransaction(transaction, transactionalIdOf(transaction.producerId));
+        for (const auto& transaction : m_survey.offsets.transactions) {
+            if (transaction->isOverdue) {
+                addTransaction(*transaction, transactionalIdOf(transaction->producerId));
             }
         }
         addResets();
@@ -47,7 +47,6 @@ public:
 
 private:
     static QString name(const std::string& group) { return shownText(QString::fromStdString(group)); }
-    static std::uint64_t countOf(const TopicAnswer& answer) { return answer.rows.size() + answer.left; }
 
     const TopicAnswer& answer(TopicQuestion question) const {
         return *std::ranges::find(m_survey.answers.answers, question, &TopicAnswer::question);
@@ -84,7 +83,7 @@ private:
         return tr("%1 and %2 more").arg(listed, QString::number(groups.size() - kMaxNamedGroups));
     }
 
-    void addTransaction(const OpenOffsetsTransaction& transaction, const QString& transactionalId) {
+    void addTransaction(const OffsetsTransaction& transaction, const QString& transactionalId) {
         const QString producer =
             transactionalId.isEmpty() ? tr("producer %1").arg(transaction.producerId) : shownText(transactionalId);
         const QString pattern = m_survey.nowMs >= 0
@@ -109,10 +108,10 @@ private:
     void addRecentTransactions() {
         std::uint64_t count = 0;
         std::int64_t maxOpenMs = 0;
-        for (const OpenOffsetsTransaction& transaction : m_survey.offsets.transactions) {
-            if (!transaction.isOverdue) {
+        for (const auto& transaction : m_survey.offsets.transactions) {
+            if (!transaction->isOverdue) {
                 ++count;
-                maxOpenMs = std::max(maxOpenMs, transaction.openMs);
+                maxOpenMs = std::max(maxOpenMs, transaction->openMs);
             }
         }
         if (count > 0) {
@@ -123,31 +122,17 @@ private:
         }
     }
 
-    static QString movement(const QString& pattern, std::uint64_t partitions, std::uint64_t offsets) {
-        const QString distance = countText(offsets, tr("offset"), tr("offsets"));
-        return pattern.arg(countText(partitions, tr("partition"), tr("partitions")),
-                           partitions > 1 ? tr("%1 in all").arg(distance) : distance);
-    }
-
     void addResets() {
-        const std::vector<ResetOverview>& resets = m_survey.offsets.resets;
-        const std::size_t listed = std::min(resets.size(), kMaxListedResets);
+        const TopicAnswer& resets = answer(TopicQuestion::Resets);
+        const std::size_t listed = std::min(resets.rows.size(), kMaxListedResets);
         for (std::size_t i = 0; i < listed; ++i) {
-            const ResetOverview& reset = resets[i];
-            QStringList moves;
-            if (reset.partitionsBack > 0) {
-                moves.append(movement(tr("%1 moved back by %2"), reset.partitionsBack, reset.offsetsBack));
-            }
-            if (reset.partitionsForward > 0) {
-                moves.append(movement(tr("%1 moved forward by %2"), reset.partitionsForward, reset.offsetsForward));
-            }
-            const QString text =
-                tr("%1 was reset at %2. %3.")
-                    .arg(name(reset.group), clockOrDateText(reset.timestampMs), moves.join(tr(", and ")));
+            const auto& reset = std::get<GroupReset>(resets.rows[i]);
+            const QString text = tr("%1 was reset at %2. %3.")
+                                     .arg(name(reset.group), clockOrDateText(reset.timestampMs), resetMovesText(reset));
             m_sentences.push_back({StatusKind::Warning, text, linkText(tr("Show records"), reset.first), reset.first,
                                    QString::fromStdString(reset.group)});
         }
-        if (const std::uint64_t earlier = resets.size() - listed + m_survey.offsets.droppedResets; earlier > 0) {
+        if (const std::uint64_t earlier = resets.count() - listed; earlier > 0) {
             addCheck(StatusKind::Warning, countText(earlier, tr("earlier reset."), tr("earlier resets.")),
                      tr("Show resets"), TopicQuestion::Resets);
         }
@@ -166,14 +151,14 @@ private:
         const TopicAnswer& missing = answer(TopicQuestion::MissingTopics);
         std::set<std::string_view> groups;
         for (const AnswerRow& row : missing.rows) {
-            groups.insert(row.group);
+            groups.insert(std::get<MissingTopicCommit>(row).group);
         }
         QString text = countText(groups.size(), tr("group has offsets of deleted topics."),
                                  tr("groups have offsets of deleted topics."));
         if (missing.left > 0) {
             text = tr("At least %1").arg(text);
         }
-        if (countOf(missing) > 0) {
+        if (missing.count() > 0) {
             addCheck(StatusKind::Info, text, tr("Show offsets"), TopicQuestion::MissingTopics);
         }
     }

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/storage/history/topic_answers.h"
 #include "core/workbench/state/offsets_overview.h"
-#include "core/workbench/state/topic_answers.h"
 #include "ui/widgets/status_kind.h"
 
 #include <QString>

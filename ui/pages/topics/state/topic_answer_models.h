@@ -3,7 +3,7 @@
 // First: moc cannot read <compare> where nothing of the standard library came before it.
 #include <QAbstractTableModel>
 
-#include "core/workbench/state/topic_answers.h"
+#include "core/text/records/answer_text.h"
 #include "ui/models/base/column_model.h"
 
 namespace brokerscope {
@@ -35,7 +35,7 @@ private:
     TopicAnswers m_answers;
 };
 
-// The rows of one answer; its columns are those of the question. GUI thread.
+// The rows of one answer; without rows it has no columns. GUI thread.
 class TopicAnswerModel : public ColumnModel<const AnswerRow&> {
     Q_OBJECT
 

@@ -120,10 +120,11 @@ void TopicAnswersPanel::showFacts() {
 
 void TopicAnswersPanel::goTo(const QModelIndex& index) {
     const AnswerRow* row = m_answers->row(index);
-    if (row != nullptr && row->record.offset >= 0) {
-        Q_EMIT recordWanted(QString::fromStdString(row->group), row->record.partition, row->record.offset);
-    } else if (row != nullptr && !row->filter.empty()) {
-        Q_EMIT filterWanted(QString::fromStdString(row->filter));
+    const AnswerLink link = row != nullptr ? answerLink(*row) : AnswerLink();
+    if (link.record.offset >= 0 || !link.group.empty()) {
+        Q_EMIT recordWanted(QString::fromStdString(link.group), link.record.partition, link.record.offset);
+    } else if (!link.filter.empty()) {
+        Q_EMIT filterWanted(QString::fromStdString(link.filter));
     }
 }
 

@@ -3,7 +3,7 @@
 // First: moc cannot read <compare> where nothing of the standard library came before it.
 #include <QWidget>
 
-#include "core/workbench/state/topic_answers.h"
+#include "core/storage/history/topic_answers.h"
 
 class QTableView;
 
@@ -31,7 +31,8 @@ public:
     QTableView& answerTable() const { return *m_answerTable; }
 
 Q_SIGNALS:
-    void recordWanted(const QString& group, int partition, qint64 offset);  // the group may be empty
+    // Either the group may be empty, or the partition and offset -1.
+    void recordWanted(const QString& group, int partition, qint64 offset);
     void filterWanted(const QString& filter);
 
 private:

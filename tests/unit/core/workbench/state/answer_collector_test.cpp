@@ -72,7 +72,7 @@ TEST(AnswerCollector, GroupsOffsetsAndCommits) {
     options.groups = {"g"};
     for (const TopicAnswer& answer : topic.told(options).answers) {
         for (const AnswerRow& row : answer.rows) {
-            EXPECT_EQ(row.group, "g") << answerName(answer.question);
+            EXPECT_EQ(answerLink(row).group, "g") << questionWords(answer.question).name;
         }
     }
     const TopicAnswers unknown = topic.told();

@@ -63,15 +63,15 @@ TEST(AnswerFold, AnOpenTransactionBlocksTheBytesFromItsFirstBatchOn) {
     std::uint64_t bytes = 0;
     log.read([&bytes](const BatchEntry& entry) { bytes += entry.bytes.size(); }, 2);
     const OffsetsOverview young = foldOffsets({&log}).overview;
-    EXPECT_EQ(young.transactions.at(0).openMs, 1000);
-    EXPECT_FALSE(young.transactions.at(0).isOverdue);
+    EXPECT_EQ(young.transactions.at(0)->openMs, 1000);
+    EXPECT_FALSE(young.transactions.at(0)->isOverdue);
     EXPECT_FALSE(young.groups.at(0).isBlocked);
     EXPECT_EQ(young.partitions.at(0).blockedBytes, 0U);
     AnswerOptions later;
     later.nowMs = log.nowMs() + 69'000;
     const auto [answers, overview] = foldOffsets({&log}, later);
     ASSERT_EQ(overview.transactions.size(), 1U);
-    const OpenOffsetsTransaction& open = overview.transactions.front();
+    const OffsetsTransaction& open = *overview.transactions.front();
     EXPECT_EQ(open.first, (RecordPlace{4, 2}));
     EXPECT_EQ(open.startMs, OffsetsLog::kStartMs + 1000);
     EXPECT_THAT(open.groups, ElementsAre("g"));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workbench/state/topic_answers.h"
+#include "core/text/records/answer_text.h"
 
 #include <fmt/format.h>
 
@@ -11,13 +11,11 @@
 
 namespace brokerscope::testing {
 
-inline std::string valueText(const AnswerValue& value) {
+inline std::string valueText(const decltype(AnswerField::value)& value) {
     return std::visit(
         [](const auto& one) {
             using Value = std::decay_t<decltype(one)>;
-            if constexpr (std::is_same_v<Value, RecordPlace>) {
-                return placeText(one);
-            } else if constexpr (std::is_same_v<Value, std::vector<std::string>>) {
+            if constexpr (std::is_same_v<Value, std::vector<std::string>>) {
                 return fmt::format("{}", fmt::join(one, ","));
             } else {
                 return fmt::format("{}", one);
@@ -29,10 +27,11 @@ inline std::string valueText(const AnswerValue& value) {
 // "g t 0 9 4 18:2 18:4 3000 @18:4": the values, the record, and "!" of a problem.
 inline std::string lineOf(const AnswerRow& row) {
     std::string line;
-    for (const AnswerFact& fact : row.facts) {
-        line += (line.empty() ? "" : " ") + valueText(fact.value);
+    for (const AnswerField& field : answerFields(row)) {
+        line += (line.empty() ? "" : " ") + valueText(field.value);
     }
-    return line + (row.record.offset < 0 ? "" : " @" + placeText(row.record)) + (row.isProblem ? " !" : "");
+    const AnswerLink link = answerLink(row);
+    return line + (link.record.offset < 0 ? "" : " @" + placeText(link.record)) + (link.isProblem ? " !" : "");
 }
 
 inline std::vector<std::string> answerLines(const TopicAnswers& all, TopicQuestion question) {
@@ -46,6 +45,19 @@ inline std::vector<std::string> answerLines(const TopicAnswers& all, TopicQuesti
         }
     }
     return {"not asked"};
+}
+
+template <class Row>
+std::vector<Row> answerRows(const TopicAnswers& all) {
+    std::vector<Row> rows;
+    for (const TopicAnswer& one : all.answers) {
+        for (const AnswerRow& row : one.rows) {
+            if (const auto* wanted = std::get_if<Row>(&row)) {
+                rows.push_back(*wanted);
+            }
+        }
+    }
+    return rows;
 }
 
 }  // namespace brokerscope::testing

@@ -95,16 +95,13 @@ TEST(PieceAnswers, WhatACompactionWouldKeep) {
     AskedTopic topic("__consumer_offsets");
     topic.write(18, {commit(0, 5), commit(0, 6), commit(1, 7), commitGone(1)});
     const TopicAnswers all = topic.ask();
-    const auto found = std::ranges::find(all.answers, TopicQuestion::RecordTypes, &TopicAnswer::question);
-    ASSERT_NE(found, all.answers.end());
-    const TopicAnswer& types = *found;
-    ASSERT_EQ(types.rows.size(), 1U);
-    const AnswerRow& commits = types.rows[0];
-    EXPECT_EQ(commits.get<std::int64_t>("records"), 4);
-    EXPECT_EQ(commits.get<std::int64_t>("keptRecords"), 1);
-    EXPECT_EQ(commits.get<std::int64_t>("tombstones"), 1);
-    EXPECT_EQ(commits.filter, "type:1");
-    EXPECT_TRUE(parseRowFilter(commits.filter, contextOf("__consumer_offsets")));
+    const auto types = answerRows<RecordTypeSize>(all);
+    ASSERT_EQ(types.size(), 1U);
+    EXPECT_EQ(types[0].all.records, 4U);
+    EXPECT_EQ(types[0].kept.records, 1U);
+    EXPECT_EQ(types[0].tombstones.records, 1U);
+    EXPECT_EQ(answerLink(types[0]).filter, "type:1");
+    EXPECT_TRUE(parseRowFilter(answerLink(types[0]).filter, contextOf("__consumer_offsets")));
 }
 
 TEST(PieceAnswers, TransactionsThatHang) {
@@ -117,9 +114,6 @@ TEST(PieceAnswers, TransactionsThatHang) {
     EXPECT_THAT(answerLines(all, TopicQuestion::OpenTransactions),
                 ElementsAre("long Ongoing 4711 3 200000 60000 true orders-0,orders-3 4:0 1000000 false @4:0 !",
                             "short Ongoing 4711 3 50000 60000 false orders-0,orders-3 5:0 1150000 false @5:0"));
-    const std::string& filter = all.answers[1].rows[0].filter;
-    EXPECT_EQ(filter, "key.transactionalId:\"long\"");
-    EXPECT_TRUE(parseRowFilter(filter, contextOf("__transaction_state")));
     EXPECT_THAT(answerLines(all, TopicQuestion::BusiestGroups), ElementsAre("not asked"));
 }
 

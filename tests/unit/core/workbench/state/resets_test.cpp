@@ -1,5 +1,6 @@
 #include "core/groups/group_timeline.h"
 #include "core/groups/sources/group_sources.h"
+#include "tests/unit/core/workbench/state/answer_lines.h"
 #include "tests/unit/core/workbench/state/offsets_log.h"
 
 #include <fmt/format.h>
@@ -88,7 +89,7 @@ protected:
 
     void expectInOverview(std::int64_t from) const {
         std::vector<std::string> found;
-        for (const ResetOverview& reset : foldOffsets({&m_log}, {}, from).overview.resets) {
+        for (const GroupReset& reset : answerRows<GroupReset>(foldOffsets({&m_log}, {}, from).answers)) {
             found.insert(found.begin(), text(reset));
         }
         EXPECT_EQ(found, m_expected) << "overview";
