@@ -241,6 +241,7 @@ TYPE_ONLY = {
 # These lists may gain elements at any position.
 GROWING = {"commands", "limits", "names", "options", "releases"}
 GROWING |= {"groups-watch-lag[16].lag.partitions"}  # earlier releases omitted those without a commit
+GROWING |= {"offsets-answers"}  # and the compaction of each partition
 GROWING |= {"findings-segments"}  # and the note on partitions that were added
 
 

@@ -13,6 +13,7 @@
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/topics/overview/offsets_overview_panel.h"
 #include "ui/pages/topics/overview/overview_tab.h"
+#include "ui/pages/topics/record_groups_panel.h"
 #include "ui/pages/topics/state/broker_comparison_window.h"
 #include "ui/pages/topics/topic_picker.h"
 #include "ui/pages/topics/topic_reading_bar.h"
@@ -272,7 +273,7 @@ TEST_F(TopicsOfTheWindow, TheOverviewListsAGroupAndLeadsToItsPartition) {
     ASSERT_TRUE(waitUntil([&] { return overview.survey() != nullptr; }));
     EXPECT_FALSE(page().hasReading()) << "it needs no rows";
     EXPECT_EQ(std::ssize(overview.offsets().bars().bars()), page().picker().chosen()->partitions);
-    EXPECT_EQ(overview.recordsOf(QString::fromStdString(group)), 2U);
+    EXPECT_EQ(overview.groupOf(QString::fromStdString(group))->records, 2U);
     const auto resets = answerRows<GroupReset>(overview.survey()->answers);
     const auto reset = std::ranges::find(resets, group, &GroupReset::group);
     ASSERT_NE(reset, resets.end());
@@ -282,6 +283,54 @@ TEST_F(TopicsOfTheWindow, TheOverviewListsAGroupAndLeadsToItsPartition) {
     EXPECT_EQ(page().bar().start().value().partition, reset->first.partition);
     m_window.workspace().step(-1);
     EXPECT_EQ(page().tabs().current(), TopicTabs::Tab::Overview);
+}
+
+TEST_F(TopicsOfTheWindow, TheOverviewContinuesAndKnowsADeletion) {
+    constexpr std::int16_t kDeleteGroupsApi = 42;
+    const std::string group = m_topic + "-group";
+    ASSERT_TRUE(commit(group, 1) && commit(group, 2));
+    showTopics();
+    ASSERT_TRUE(waitUntil([&] { return page().links().chooseTopic(kOffsetsName); }));
+    page().tabs().setCurrent(TopicTabs::Tab::Overview);
+    OverviewTab& overview = page().tabs().overview();
+    ASSERT_TRUE(waitUntil([&] { return overview.survey() != nullptr; }));
+    ASSERT_TRUE(commit(group, 3));
+    ASSERT_TRUE(askUntilGood(kDeleteGroupsApi, 2, fmt::format(R"({{"groupsNames":["{}"]}})", group)));
+    overview.reload();
+    EXPECT_NE(overview.survey(), nullptr) << "it stays until the next one is there";
+    ASSERT_TRUE(waitUntil([&] { return !overview.isBusy(); }));
+    EXPECT_EQ(overview.survey()->problems.toStdString(), "");
+    const GroupOverview* found = overview.groupOf(QString::fromStdString(group));
+    ASSERT_NE(found, nullptr);
+    EXPECT_EQ(found->presence, GroupPresence::Removed);
+    EXPECT_EQ(found->lastRemoval.value().cause, RemovalCause::Deleted);
+}
+
+TEST_F(TopicsOfTheWindow, ARecordNamesTheGroupsThatCommittedPastIt) {
+    WrittenBatch batch;
+    batch.timestamp = QDateTime::currentMSecsSinceEpoch();
+    batch.records = {plainRecord("a", "1"), plainRecord("b", "2"), plainRecord("c", "3")};
+    ASSERT_TRUE(produce(sealed(batch, 0)));
+    for (const int offset : {0, 1, 2, 9}) {
+        ASSERT_TRUE(commit(m_topic + '-' + std::to_string(offset), offset));
+    }
+    showTopics();
+    page().links().showRecord(QString::fromStdString(m_topic), 0, 1, {}, true);
+    ASSERT_TRUE(waitUntil([&] { return page().rows().selected().isValid(); }));
+    page().detail().setView(TopicRecordPanel::View::Groups);
+    const RecordGroupsPanel& panel = page().detail().groups();
+    const QAbstractItemModel& groups = *panel.table().model();
+    ASSERT_TRUE(waitUntil([&] { return groups.rowCount() == 4; })) << panel.summary().toStdString();
+    std::vector<std::string> positions;
+    positions.reserve(4);
+    for (int row = 0; row < groups.rowCount(); ++row) {
+        positions.push_back(groups.index(row, 2).data().toString().toStdString());
+    }
+    EXPECT_THAT(positions,
+                ::testing::ElementsAre("no, 1 before it", "no, it resumes here", "yes", HasSubstr("unknown")));
+    EXPECT_THAT(panel.summary().toStdString(), HasSubstr("1 of 4 groups had committed past"));
+    const PartitionCommits limited = readPartitionCommits(ClusterClient(m_window.workbench()), {m_topic, 0}, {}, 1);
+    EXPECT_THAT(limited.omissions, ::testing::Contains(HasSubstr("beyond the limit of 1")));
 }
 
 TEST_F(TopicsOfTheWindow, ASearchLeavesNoLargeResponseInTraffic) {

@@ -64,8 +64,9 @@ before that point. A group whose records of that time compaction may have remove
 --answers prints diagnostics, the first 20 of each type: hangingTransaction (live clusters only: open on the leader but
 listed by no coordinator, KIP-664), openTransaction (with the partitions it blocks), pendingOffset, largestGroup,
 groupOfOffsetsAlone, offsetOfMissingTopic, backwardCommit, hottestCommitter, recordType (with what compaction would
-keep), controlRecords, reset. Groups take turns in backwardCommit and reset, so that one does not hide another. Rates
-are over the part of each partition after its last gap in offsets. JSON:
+keep), controlRecords, reset, offsetRemoval (expired, deleted or unknown, by the brokers' offsets.retention.minutes),
+compaction (of each partition). Groups take turns in backwardCommit and reset, so that one does not hide another. Rates
+are from each partition's last gap in offsets until now or, in files, until its last commit. JSON:
   {"answer":"openTransaction","transactionalId":"tx-1","partitions":["orders-3"],...}
 
 --history prints each record's changes to one object: a group, a transactional ID, a share partition

@@ -9,6 +9,7 @@
 #include "core/workbench/comparison/state_reads.h"
 #include "core/workbench/state/answer_collector.h"
 #include "core/workbench/state/object_history.h"
+#include "core/workbench/state/offsets_retention.h"
 
 #include <algorithm>
 #include <array>
@@ -179,6 +180,7 @@ int printAnswers(const CommandContext& context, OffsetsSource& source, const Sta
                         },
                         {}},
                        [&collector](std::int32_t partition) { return collector.makeState(partition); });
+    const std::int64_t startedMs = nowMs();  // the reading ends where the log ends now
     const int status = source.readState(printing.moment, StateBeginning::WholeLog, [&](const TopicEntry& entry) {
         collector.beginBatch(entry, state.fold());
         return state.take(entry);
@@ -197,7 +199,12 @@ int printAnswers(const CommandContext& context, OffsetsSource& source, const Sta
     }
     // What was copied has no now of its own but its last record.
     const bool isNow = !source.isOfFiles() && printing.moment.isNow();
-    options.nowMs = isNow ? nowMs() : -1;
+    options.nowMs = isNow ? startedMs : -1;
+    options.isOfCluster = !source.isOfFiles();
+    // A mirrored copy was written under another cluster's settings.
+    if (options.isOfCluster && printing.topic == kOffsetsTopic) {
+        options.retention = offsetsRetentionReader(source.cluster().workbench(), source.cluster().view().snapshot);
+    }
     int asked = kDone;
     if (isNow && collector.isOfTransactions()) {
         options.hanging = hangingOf(context, source.cluster(), asked);

@@ -39,18 +39,14 @@ Result<ValueDraft> offsetFetchBody(const SchemaRegistry& registry, int version, 
     return body;
 }
 
-Result<ValueDraft> stableOffsetsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
-                                     const std::string& group,
-                                     const std::map<std::string, std::set<std::int32_t>>& partitions) {
-    constexpr int kRequireStableSince = 7;
-    if (version < kRequireStableSince) {
-        return failure(MessageId::Other, {"the broker does not report pending offsets"});
-    }
+Result<ValueDraft> partitionOffsetsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                        const std::vector<std::string>& groups,
+                                        const std::map<std::string, std::set<std::int32_t>>& partitions) {
     auto body = newRequestBody(registry, api_key::kOffsetFetch, version, choice);
-    if (!body) {
+    if (!body || groups.empty()) {
         return body;
     }
-    const auto fill = [&](DraftStruct& ofGroup) {
+    const auto fill = [&](DraftStruct& ofGroup, const std::string& group) {
         std::vector<DraftStruct> topics;
         for (const auto& [name, indexes] : partitions) {
             DraftStruct& topic = topics.emplace_back(newElement(ofGroup, "Topics"));
@@ -60,14 +56,29 @@ Result<ValueDraft> stableOffsetsBody(const SchemaRegistry& registry, int version
         setField(ofGroup, "GroupId", DraftText{group});
         setField(ofGroup, "Topics", arrayOf(std::move(topics)));
     };
-    if (asksForManyGroups(version)) {
-        DraftStruct element = newElement(body->root, "Groups");
-        fill(element);
-        setField(body->root, "Groups", arrayOfOne(std::move(element)));
-    } else {
-        fill(body->root);
+    if (!asksForManyGroups(version)) {
+        fill(body->root, groups.front());
+        return body;
     }
-    setField(body->root, "RequireStable", std::int64_t{1});
+    std::vector<DraftStruct> elements;
+    for (const std::string& group : groups) {
+        fill(elements.emplace_back(newElement(body->root, "Groups")), group);
+    }
+    setField(body->root, "Groups", arrayOf(std::move(elements)));
+    return body;
+}
+
+Result<ValueDraft> stableOffsetsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                     const std::string& group,
+                                     const std::map<std::string, std::set<std::int32_t>>& partitions) {
+    constexpr int kRequireStableSince = 7;
+    if (version < kRequireStableSince) {
+        return failure(MessageId::Other, {"the broker does not report pending offsets"});
+    }
+    auto body = partitionOffsetsBody(registry, version, choice, {group}, partitions);
+    if (body) {
+        setField(body->root, "RequireStable", std::int64_t{1});
+    }
     return body;
 }
 

@@ -21,6 +21,10 @@ bool asksForManyGroups(int version);
 // SchemaRegistry::request().
 Result<ValueDraft> offsetFetchBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
                                    const std::vector<std::string>& groups);
+// Only those partitions, by topic. Errors: as above.
+Result<ValueDraft> partitionOffsetsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,
+                                        const std::vector<std::string>& groups,
+                                        const std::map<std::string, std::set<std::int32_t>>& partitions);
 // Those partitions of one group, by topic. One with a pending offset gets UNSTABLE_OFFSET_COMMIT (KIP-447). Errors: as
 // above, and a version that cannot ask that.
 Result<ValueDraft> stableOffsetsBody(const SchemaRegistry& registry, int version, const SchemaChoice& choice,

@@ -10,6 +10,17 @@ constexpr std::int64_t kSecondMs = 1000;
 
 }  // namespace
 
+BackwardCommit backwardCommitOf(const GroupOperation& operation, const GroupStateChange& change) {
+    return {operation.group->id,
+            std::string(change.key.topic),
+            change.key.partition,
+            {operation.partition, change.commitBefore->record, -1},
+            {operation.partition, change.commitAfter->record, -1},
+            change.commitBefore->offset,
+            change.commitAfter->offset,
+            operation.timestampMs};
+}
+
 double CommitRate::perSecond() const {
     const std::int64_t ms = std::max(watchedMs, kSecondMs);
     return static_cast<double>(commits - earlierCommits) * kSecondMs / static_cast<double>(ms);
@@ -46,6 +57,8 @@ void CommitActivity::take(const GroupOperation& operation) {
             found->second.rate.group = operation.group->id;
             found->second.rate.firstMs = operation.timestampMs;
         }
+        const std::int32_t earlierPartition = found->second.tail.partition;
+        m_hasSplitGroup = m_hasSplitGroup || (earlierPartition >= 0 && earlierPartition != operation.partition);
         m_firstMs = m_firstMs < 0 ? operation.timestampMs : std::min(m_firstMs, operation.timestampMs);
         m_lastMs = std::max(m_lastMs, operation.timestampMs);
         count(found->second, operation.timestampMs);
@@ -85,8 +98,6 @@ void CommitActivity::count(Watched& watched, std::int64_t timestampMs) {
 }
 
 void CommitActivity::compare(Watched& watched, const GroupOperation& operation, const GroupStateChange& change) {
-    const CommittedOffset* before = change.commitBefore;
-    const CommittedOffset* after = change.commitAfter;
     if (!change.isBackwardCommit()) {
         return;
     }
@@ -98,14 +109,7 @@ void CommitActivity::compare(Watched& watched, const GroupOperation& operation, 
         oldest.lastDropped = std::move(m_backward.front());
         m_backward.pop_front();
     }
-    m_backward.push_back({operation.group->id,
-                          std::string(change.key.topic),
-                          change.key.partition,
-                          {operation.partition, before->record, -1},
-                          {operation.partition, after->record, -1},
-                          before->offset,
-                          after->offset,
-                          operation.timestampMs});
+    m_backward.push_back(backwardCommitOf(operation, change));
 }
 
 std::vector<BackwardCommit> CommitActivity::displacedBackward() const {
@@ -123,7 +127,7 @@ std::uint64_t CommitActivity::backwardCount(std::string_view group) const {
     return found == m_groups.end() ? 0 : found->second.backward;
 }
 
-RatePeriod CommitActivity::ratePeriod(std::int32_t partition) const {
+RatePeriod CommitActivity::ratePeriod(std::int32_t partition, std::int64_t nowMs) const {
     const auto found = m_tails.find(partition);
     if (found == m_tails.end()) {
         return {m_firstMs, m_lastMs - m_firstMs};
@@ -132,15 +136,15 @@ RatePeriod CommitActivity::ratePeriod(std::int32_t partition) const {
     if (tail.firstMs < 0) {
         return {};
     }
-    const std::int64_t untilMs = tail.repeatsCommit ? tail.lastCommitMs : m_lastMs;
+    const std::int64_t untilMs = tail.repeatsCommit && nowMs < 0 ? tail.lastCommitMs : std::max(m_lastMs, nowMs);
     return {tail.firstMs, std::max(untilMs - tail.firstMs, kSecondMs)};
 }
 
-std::vector<CommitRate> CommitActivity::rates() const {
+std::vector<CommitRate> CommitActivity::rates(std::int64_t nowMs) const {
     std::vector<CommitRate> all;
     for (const auto& [group, watched] : m_groups) {
         CommitRate& rate = all.emplace_back(watched.rate);
-        const RatePeriod period = ratePeriod(watched.tail.partition);
+        const RatePeriod period = ratePeriod(watched.tail.partition, nowMs);
         rate.sinceMs = period.sinceMs;
         rate.watchedMs = period.lengthMs;
         if (const auto tail = m_tails.find(watched.tail.partition); tail != m_tails.end()) {
@@ -150,6 +154,20 @@ std::vector<CommitRate> CommitActivity::rates() const {
     }
     std::ranges::stable_sort(all, std::ranges::greater(), &CommitRate::perSecond);
     return all;
+}
+
+bool CommitActivity::forget(std::int32_t partition) {
+    if (m_hasSplitGroup) {
+        return false;
+    }
+    std::erase_if(m_groups, [partition](const auto& entry) { return entry.second.tail.partition == partition; });
+    std::erase_if(m_backward, [partition](const BackwardCommit& one) { return one.after.partition == partition; });
+    m_tails.erase(partition);
+    m_backwardCount = 0;
+    for (const auto& [group, watched] : m_groups) {
+        m_backwardCount += watched.backward;
+    }
+    return true;
 }
 
 }  // namespace brokerscope

@@ -23,10 +23,11 @@ struct BackwardCommit {
     std::int64_t offsetAfter = -1;
     std::int64_t timestampMs = -1;
 };
+BackwardCommit backwardCommitOf(const GroupOperation& operation, const GroupStateChange& change);  // which must be one
 
 // The part of a partition after its last gap in offsets, from its first commit to its last. A part in which no offset
 // is committed twice is a single burst, or what compaction left, and lasts until the latest commit of any partition.
-// A part without commits begins at its first record.
+// A part without commits begins at its first record. Where the present is known, every period lasts until then.
 struct RatePeriod {
     std::int64_t sinceMs = -1;
     std::int64_t lengthMs = 0;
@@ -67,9 +68,13 @@ public:
     // How many there were, those included that are not kept.
     std::uint64_t backwardCount() const { return m_backwardCount; }
     std::uint64_t backwardCount(std::string_view group) const;
-    // The busiest (perSecond) first.
-    std::vector<CommitRate> rates() const;
-    RatePeriod ratePeriod(std::int32_t partition) const;
+    // The busiest (perSecond) first. `nowMs` -1: the present is not known.
+    std::vector<CommitRate> rates(std::int64_t nowMs = -1) const;
+    RatePeriod ratePeriod(std::int32_t partition, std::int64_t nowMs = -1) const;
+
+    // Drops all that came from a partition, so that it can be taken again. False: that is impossible, because a group
+    // has commits in several.
+    bool forget(std::int32_t partition);
 
 private:
     struct Watched {
@@ -99,6 +104,7 @@ private:
     std::uint64_t m_backwardCount = 0;
     std::int64_t m_firstMs = -1;  // of any group
     std::int64_t m_lastMs = -1;
+    bool m_hasSplitGroup = false;
     std::map<std::int32_t, Tail> m_tails;  // by partition
 };
 

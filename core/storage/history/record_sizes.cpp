@@ -56,6 +56,7 @@ void RecordSizes::keep(const std::string& key, const Last& record) {
     const bool isLater = record.offset > known.offset;
     const Last& gone = isLater ? known : record;
     placeOf(gone).take(gone.size);
+    m_firstSuperseded = m_firstSuperseded < 0 ? gone.offset : m_firstSuperseded;
     if (isLater) {
         known = record;
     }

@@ -51,6 +51,9 @@ public:
 
     const std::map<std::int32_t, TypeAmount>& byType() const { return m_types; }  // -1: records without a type
     const RecordAmount& control() const { return m_control; }
+    // The offset of the first record to be superseded by another of its key. No compaction that removes a superseded
+    // record leaves this one. -1: there is none.
+    std::int64_t firstSuperseded() const { return m_firstSuperseded; }
 
 private:
     struct Last {
@@ -75,6 +78,7 @@ private:
     bool m_countsKept;
     std::map<std::int32_t, TypeAmount> m_types;
     RecordAmount m_control;
+    std::int64_t m_firstSuperseded = -1;
     std::unordered_map<std::string, Last> m_last;
     std::unordered_map<std::int64_t, std::vector<Waiting>> m_waiting;  // by producer
 };

@@ -4,6 +4,7 @@
 #include "core/storage/consumer_offsets/recorded_reset.h"
 #include "core/storage/coordinators/hanging_transactions.h"
 #include "core/storage/coordinators/producer_transaction.h"
+#include "core/storage/history/offset_removal.h"
 #include "core/storage/history/record_sizes.h"
 
 #include <variant>
@@ -77,9 +78,22 @@ struct GroupReset : RecordedReset {
     std::string group;
 };
 
+// The records of a partition after its last gap in offsets. The log does not say when the cleaner ran, only which
+// records it removed.
+struct PartitionCompaction {
+    enum class State : std::uint8_t { Unknown, Uncompacted, Compacted };  // Unknown: gaps may have another cause
+
+    State state = State::Unknown;
+    RecordPlace first;
+    std::int64_t sinceMs = -1;  // of that record
+    std::uint64_t records = 0;
+    std::uint64_t bytes = 0;  // of their batches
+};
+
 // RecordAmount is that of the control records.
 using AnswerRow = std::variant<HangingTransaction, OpenTransaction, UndecidedCommit, LargeGroup, SimpleGroup,
-                               MissingTopicCommit, BackwardCommit, BusyGroup, RecordTypeSize, RecordAmount, GroupReset>;
+                               MissingTopicCommit, BackwardCommit, BusyGroup, RecordTypeSize, RecordAmount, GroupReset,
+                               OffsetRemoval, PartitionCompaction>;
 
 // In the order of AnswerRow's alternatives.
 enum class TopicQuestion : std::uint8_t {
@@ -93,7 +107,9 @@ enum class TopicQuestion : std::uint8_t {
     BusiestGroups,
     RecordTypes,
     ControlRecords,
-    Resets
+    Resets,
+    Removals,
+    Compactions
 };
 
 struct TopicAnswer {

@@ -26,10 +26,13 @@ constexpr std::array<QuestionWords, std::variant_size_v<AnswerRow>> kQuestionWor
     {"backwardCommit", "Backward commits",
      "the offset was reset, or two consumers are committing to the same partition"},
     {"hottestCommitter", "Top committers",
-     "a commit writes one record for each partition; rates are since the last compaction"},
+     "a commit writes one record for each partition; rates are from the last compaction on"},
     {"recordType", "Size by record type", "including what compaction would retain"},
     {"controlRecords", {}, {}},
     {"reset", "Resets", "offsets that were moved while the group had no members"},
+    {"offsetRemoval", "Removed offsets",
+     "the latest removal of each group; the cause is inferred from the present offsets.retention.minutes"},
+    {"compaction", "Compaction of each partition", "the records after the last one that the log cleaner removed"},
 }};
 
 constexpr AnswerColumn kGroupOfAnswer{"group", "Group", AnswerUnit::Text};
@@ -66,6 +69,11 @@ std::string typeNameOf(const RecordTypeSize& row) {
         return row.name;
     }
     return row.typeId < 0 ? "no record type" : fmt::format("unknown {}", row.typeId);
+}
+
+std::string compactionStateName(PartitionCompaction::State state) {
+    constexpr std::array kNames{"unknown", "uncompacted", "compacted"};
+    return kNames.at(static_cast<std::size_t>(state));
 }
 
 struct AnswerSentenceOf {
@@ -133,6 +141,18 @@ struct AnswerSentenceOf {
     std::string operator()(const GroupReset& row) const {
         return fmt::format("group {} was reset at {}: {} ({})", escapedName(row.group), utcTime(row.timestampMs),
                            resetMoves(row), placeText(row.first));
+    }
+    std::string operator()(const OffsetRemoval& row) const {
+        return fmt::format("group {} lost the offsets of {} at {} ({}); {}", escapedName(row.group),
+                           withNoun(row.partitions, "partition"), utcTime(row.timestampMs), placeText(row.record),
+                           removalReason(row));
+    }
+    std::string operator()(const PartitionCompaction& row) const {
+        constexpr std::array kOpenings{"may have been compacted before", "has lost no record to compaction since",
+                                       "was last compacted up to"};
+        return fmt::format("partition {} {} {} ({}); from there on it has {}, {}", row.first.partition,
+                           kOpenings.at(static_cast<std::size_t>(row.state)), utcTime(row.sinceMs),
+                           placeText(row.first), withNoun(row.records, "record"), withNoun(row.bytes, "byte"));
     }
 };
 
@@ -241,6 +261,23 @@ struct AnswerFieldsOf {
                 {"from", placeText(row.first)},
                 {"timestamp", row.timestampMs, kTimeOfAnswer}};
     }
+    AnswerFields operator()(const OffsetRemoval& row) const {
+        return {{"group", row.group, kGroupOfAnswer},
+                {"cause", std::string(removalCauseName(row.cause)), {"cause", "Cause", AnswerUnit::Text}},
+                {"partitions", signedCount(row.partitions), kPartitionsOfAnswer},
+                {"unusedMs", row.minAgeMs, {"unused-for", "Unused for", AnswerUnit::Duration}},
+                {"retentionMs", row.retentionMs, {"retention", "Retention", AnswerUnit::Duration}},
+                {"from", placeText(row.record)},
+                {"timestamp", row.timestampMs, kTimeOfAnswer}};
+    }
+    AnswerFields operator()(const PartitionCompaction& row) const {
+        return {{"partition", row.first.partition, {"partition", "Partition"}},
+                {"state", compactionStateName(row.state), {"state", "State", AnswerUnit::Text}},
+                {"from", placeText(row.first)},
+                {"sinceMs", row.sinceMs, {"uncompacted-since", "Uncompacted since", AnswerUnit::Time}},
+                {"records", signedCount(row.records), {"records-since", "Records since"}},
+                {"bytes", signedCount(row.bytes), {"size-since", "Size since", AnswerUnit::Bytes}}};
+    }
 };
 
 struct AnswerLinkOf {
@@ -259,6 +296,7 @@ struct AnswerLinkOf {
     }
     AnswerLink operator()(const RecordAmount& /*row*/) const { return {.filter = "control:true"}; }
     AnswerLink operator()(const GroupReset& row) const { return {row.group, row.first}; }
+    AnswerLink operator()(const PartitionCompaction& row) const { return {.record = row.first}; }
 };
 
 struct AnswerValueWriter {
@@ -307,6 +345,30 @@ std::string resetMoves(const RecordedReset& reset, const std::function<std::stri
                         count(reset.offsetsForward, "offset"));
     }
     return fmt::to_string(fmt::join(moves, ", "));
+}
+
+std::string_view removalCauseName(RemovalCause cause) {
+    constexpr std::array kNames{"unknown", "expired", "deleted"};
+    return kNames.at(static_cast<std::size_t>(cause));
+}
+
+std::string removalReason(const OffsetRemoval& removal) {
+    constexpr std::int64_t kMsPerMinute = 60'000;
+    const std::string unknown = "unknown whether expired or deleted: ";
+    if (removal.retentionMs < 0) {
+        return unknown + "offsets.retention.minutes is not known";
+    }
+    const auto evidence = [&removal](std::int64_t ageMs) {
+        return fmt::format("unused for {}, and offsets.retention.minutes is now {}", roundedDuration(ageMs),
+                           removal.retentionMs / kMsPerMinute);
+    };
+    if (removal.cause != RemovalCause::Unknown) {
+        return fmt::format("{} (inferred): {}", removalCauseName(removal.cause), evidence(removal.minAgeMs));
+    }
+    if (removal.hasUnknownAge) {
+        return unknown + "the records do not show when they were due to expire";
+    }
+    return unknown + "removed later than expiry explains, " + evidence(removal.maxAgeMs);
 }
 
 std::vector<std::string> answerOutput(const TopicAnswer& answer, bool isJson) {

@@ -20,6 +20,10 @@ std::string answerSentence(const AnswerRow& row);
 // "2 partitions moved back by 30 offsets". `numberText` empty: plain digits.
 std::string resetMoves(const RecordedReset& reset, const std::function<std::string(std::int64_t)>& numberText = {});
 
+std::string_view removalCauseName(RemovalCause cause);  // "expired", "deleted" or "unknown"
+// "expired (inferred): unused for 7 d, and offsets.retention.minutes is now 10080".
+std::string removalReason(const OffsetRemoval& removal);
+
 // A line for each row, and one that counts those that were left out.
 std::vector<std::string> answerOutput(const TopicAnswer& answer, bool isJson);
 

@@ -203,6 +203,23 @@ PendingRead<GroupOffsets> ClusterClient::committedOffsets(const std::vector<std:
     });
 }
 
+PendingRead<GroupOffsets> ClusterClient::committedOffset(const std::vector<std::string>& groups,
+                                                         const PartitionKey& partition) const {
+    return start<GroupOffsets>(committedOffsetPlan(groups, partition),
+                               [groups](const ReadPart& part, std::size_t index) {
+                                   GroupOffsets offsets = committedOffsetsOf(part.node, false);
+                                   offsets.group = groups[index];
+                                   return offsets;
+                               });
+}
+
+PendingRead<BatchAtOffset> ClusterClient::batches(const std::map<PartitionKey, std::int64_t>& offsets) const {
+    return start<BatchAtOffset>(batchesPlan(offsets), [](const ReadPart& part, std::size_t) {
+        const ByteView records = bytesField(part.node, "records");
+        return BatchAtOffset{{records.begin(), records.end()}, integerField(part.node, "logStartOffset", -1)};
+    });
+}
+
 QFuture<Result<std::vector<GroupOffsets>>> ClusterClient::lag(GroupOffsetsOptions options) const {
     return startJob<std::vector<GroupOffsets>, LagJob>(std::move(options));
 }

@@ -28,6 +28,11 @@ struct TransactionOnBroker {
     std::int64_t producerId = -1;
 };
 
+struct BatchAtOffset {
+    ByteBuffer records;  // begins with the batch that has the offset, or else the next one; empty: there is none
+    std::int64_t logStartOffset = -1;
+};
+
 using QuotaSubject = std::map<std::string, std::optional<std::string>>;  // names by entity type; nothing: the default
 using Quotas = std::map<std::string, double>;
 QuotaSubject quotaSubjectOf(const NodeRef& entry);  // of AlterClientQuotas or DescribeClientQuotas
@@ -70,6 +75,11 @@ public:
     std::vector<ReadResult<GroupDescription>> groups(const std::vector<std::string>& ids) const;
     // Of share groups, the start offsets. A partition may have an error code of its own.
     PendingRead<GroupOffsets> committedOffsets(const std::vector<std::string>& groups, bool isShare = false) const;
+    // For each group, only that partition.
+    PendingRead<GroupOffsets> committedOffset(const std::vector<std::string>& groups,
+                                              const PartitionKey& partition) const;
+    // One batch of each partition, in the order of the map.
+    PendingRead<BatchAtOffset> batches(const std::map<PartitionKey, std::int64_t>& offsets) const;
     // How far groups have come with what they read, with the retries of LagJob instead of those above. Each
     // group comes once, in their order, with what is known of it or why nothing is. An error means that nothing could
     // be asked.

@@ -181,6 +181,34 @@ ReadPlan committedOffsetsPlan(const std::vector<std::string>& groups, bool isSha
     return plan;
 }
 
+ReadPlan committedOffsetPlan(const std::vector<std::string>& groups, const PartitionKey& partition) {
+    ReadPlan plan = committedOffsetsPlan(groups, false);
+    plan.body = [partition](const ReadPlan::Context& at, const ReadItems& items) {
+        return partitionOffsetsBody(at.registry, at.version, at.settings.schemas, readNamesOf(items),
+                                    {{partition.name, {partition.number}}});
+    };
+    return plan;
+}
+
+// Only the first partition of a request gets a batch that exceeds the size limit (KIP-74), so each has its own.
+ReadPlan batchesPlan(const std::map<PartitionKey, std::int64_t>& offsets) {
+    std::vector<PartitionKey> partitions;
+    std::ranges::transform(offsets, std::back_inserter(partitions), [](const auto& entry) { return entry.first; });
+    const auto body = [offsets](const ReadPlan::Context&, const ReadItems& items) {
+        const PartitionKey& key = items.front().key;
+        return JsonBody{
+            fmt::format(R"({{"replicaId":-1,"maxWaitMs":0,"minBytes":1,"maxBytes":1,"topics":[{{"topic":{},)"
+                        R"("partitions":[{{"partition":{},"fetchOffset":{},"partitionMaxBytes":1}}]}}]}})",
+                        jsonTextOrNull(key.name), key.number, offsets.at(key))};
+    };
+    return {.apiKey = api_key::kFetch,
+            .items = readItemsOf(partitions, TargetKind::PartitionLeader),
+            .body = body,
+            .path = {"responses", "topic", "partitionIndex", "partitions"},
+            .minVersion = kFetchIsolationSince,
+            .maxVersion = kFetchTopicIdSince - 1};
+}
+
 GroupOffsets committedOffsetsOf(const NodeRef& group, bool isShare) {
     return wholeGroup(group, isShare ? "topicName" : "name", [](const NodeRef& node, PartitionOffsets& partition) {
         partition.committed = integerField(node, "committedOffset", -1);

@@ -70,6 +70,8 @@ ReadPlan producersPlan(const std::vector<PartitionKey>& partitions);
 ReadPlan settingsPlan(const std::vector<ResourceKey>& resources, const std::vector<std::string>& names);
 ReadPlan groupsPlan(std::int16_t describeApi, const std::vector<std::string>& groups);
 ReadPlan committedOffsetsPlan(const std::vector<std::string>& groups, bool isShare);
+ReadPlan committedOffsetPlan(const std::vector<std::string>& groups, const PartitionKey& partition);
+ReadPlan batchesPlan(const std::map<PartitionKey, std::int64_t>& offsets);
 ReadPlan credentialsPlan(const std::vector<std::string>& users);
 ReadPlan transactionsPlan(const std::vector<std::string>& transactionalIds);
 ReadPlan quorumPlan();

@@ -65,6 +65,8 @@ public:
     TopicAnswer backwardCommits(const CommitActivity& activity) const;
     TopicAnswer busiestGroups(const CommitActivity& activity) const;
     TopicAnswer resets(const OffsetsSurvey& survey) const;
+    TopicAnswer removals() const;
+    TopicAnswer compactions() const;
     TopicAnswer hangingTransactions() const;
     TopicAnswer openTransactions() const;
     TopicAnswer recordTypes(const TypeAmounts& sums, bool isCompacted) const;
@@ -188,7 +190,7 @@ TopicAnswer AnswerWriter::backwardCommits(const CommitActivity& activity) const 
 
 TopicAnswer AnswerWriter::busiestGroups(const CommitActivity& activity) const {
     std::vector<BusyGroup> rows;
-    for (const CommitRate& rate : activity.rates()) {
+    for (const CommitRate& rate : activity.rates(m_options.nowMs)) {
         const auto group = std::ranges::lower_bound(m_overview.groups, rate.group, {}, &GroupOverview::id);
         const bool isKnown = group != m_overview.groups.end() && group->id == rate.group;
         rows.push_back({rate, isKnown ? group->records : rate.commits});
@@ -200,6 +202,29 @@ TopicAnswer AnswerWriter::resets(const OffsetsSurvey& survey) const {
     TopicAnswer answer = limited(survey.resets());
     answer.left += survey.droppedResets(m_options.groups);
     return answer;
+}
+
+// The latest first.
+TopicAnswer AnswerWriter::removals() const {
+    std::vector<OffsetRemoval> rows;
+    for (const GroupOverview& group : m_overview.groups) {
+        if (group.lastRemoval) {
+            rows.push_back(*group.lastRemoval);
+        }
+    }
+    std::ranges::stable_sort(rows, std::ranges::greater(), &OffsetRemoval::timestampMs);
+    return limited(std::move(rows));
+}
+
+TopicAnswer AnswerWriter::compactions() const {
+    std::vector<PartitionCompaction> rows;
+    for (const PartitionOverview& partition : m_overview.partitions) {
+        if (partition.records > 0) {
+            rows.push_back(partition.compaction);
+        }
+    }
+    std::ranges::stable_sort(rows, std::ranges::greater(), &PartitionCompaction::bytes);
+    return limited(std::move(rows));
 }
 
 HangingTransaction withTransactionalIds(const ProducerTransaction& hanging, const TopicStateFold& fold) {
@@ -283,7 +308,6 @@ void AnswerCollector::beginBatch(const TopicEntry& entry, const TopicStateFold& 
 
 void AnswerCollector::take(std::int32_t partition, const RecordView& view, const BatchContext& batch) {
     m_sizes.try_emplace(partition, m_reader, m_topic, isCompacted(m_topic)).first->second.add(view, batch);
-    ++m_records;
     if (m_hasGroups) {
         m_activity.takeRecord(partition, view.offset, view.timestamp);
         m_survey.takeRecord(partition, view, batch);
@@ -291,7 +315,7 @@ void AnswerCollector::take(std::int32_t partition, const RecordView& view, const
 }
 
 OffsetsOverview AnswerCollector::overview(const TopicStateFold& fold, const AnswerOptions& options) const {
-    return m_hasGroups ? m_survey.overview(fold, m_activity, options.nowMs) : OffsetsOverview();
+    return m_hasGroups ? m_survey.overview(fold, m_activity, options) : OffsetsOverview();
 }
 
 TopicAnswers AnswerCollector::answers(const TopicStateFold& fold, const AnswerOptions& options) const {
@@ -302,7 +326,10 @@ TopicAnswers AnswerCollector::answers(const TopicStateFold& fold, const AnswerOp
     const OffsetsOverview groups = overview(fold, options);
     const AnswerWriter writer(fold, groups, options);
     TopicAnswers all;
-    all.records = m_records;
+    all.records = sums.control.records;
+    for (const auto& [type, amount] : sums.types) {
+        all.records += amount.all.records;
+    }
     all.unread = fold.faults().count();
     if (isOfTransactions()) {
         all.answers = {writer.hangingTransactions(), writer.openTransactions()};
@@ -318,8 +345,21 @@ TopicAnswers AnswerCollector::answers(const TopicStateFold& fold, const AnswerOp
     all.answers.push_back(writer.controlRecords(sums.control));
     if (m_hasGroups) {
         all.answers.push_back(writer.resets(m_survey));
+        all.answers.push_back(writer.removals());
+        all.answers.push_back(writer.compactions());
     }
     return all;
+}
+
+std::int64_t AnswerCollector::firstSuperseded(std::int32_t partition) const {
+    const auto sizes = m_sizes.find(partition);
+    return sizes != m_sizes.end() ? sizes->second.firstSuperseded() : -1;
+}
+
+bool AnswerCollector::forget(std::int32_t partition) {
+    m_sizes.erase(partition);
+    m_survey.forget(partition);
+    return m_activity.forget(partition);
 }
 
 }  // namespace brokerscope

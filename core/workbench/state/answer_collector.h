@@ -2,37 +2,23 @@
 
 #include "core/investigation/topic_files/topic_state_fold.h"
 #include "core/storage/consumer_offsets/commit_activity.h"
-#include "core/storage/consumer_offsets/group_answers.h"
-#include "core/storage/coordinators/producer_transaction.h"
 #include "core/storage/history/record_sizes.h"
 #include "core/storage/history/topic_answers.h"
 #include "core/workbench/state/offsets_survey.h"
 
-#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 namespace brokerscope {
 
-struct AnswerOptions {
-    IsTopicThere isTopicThere = {};     // empty: nobody knows
-    std::int64_t nowMs = -1;            // for how long transactions are open; -1: until the latest record
-    std::set<std::string> groups = {};  // answers about these alone; empty: all
-    std::size_t mostRows = 1000;        // of one answer
-    // Transactions that leaders hold open and no coordinator knows; nothing: nobody asked.
-    std::optional<std::vector<ProducerTransaction>> hanging = {};
-};
-
 // The ready answers over what the records of an internal topic make (group_answers, commit_activity,
 // hanging_transactions, record_sizes): collected while a TopicStateFold folds them, then told.
 //
 //   __consumer_offsets    PendingOffsets, LargestGroups, OffsetsAlone, MissingTopics, BackwardCommits, BusiestGroups,
-//                         Resets (last)
+//                         and last Resets, Removals, Compactions
 //   __transaction_state   HangingTransactions, OpenTransactions
 //   all of them           RecordTypes, ControlRecords
 //
@@ -56,6 +42,11 @@ public:
     // Likewise. Empty for any topic but __consumer_offsets.
     OffsetsOverview overview(const TopicStateFold& fold, const AnswerOptions& options) const;
 
+    // As RecordSizes::firstSuperseded().
+    std::int64_t firstSuperseded(std::int32_t partition) const;
+    // As CommitActivity::forget(). The fold must drop the partition's state too.
+    bool forget(std::int32_t partition);
+
 private:
     const TopicRecordReader& m_reader;
     const InternalTopicFacts& m_topic;
@@ -64,7 +55,6 @@ private:
     CommitActivity m_activity;
     OffsetsSurvey m_survey;
     std::map<std::int32_t, RecordSizes> m_sizes;  // by partition
-    std::uint64_t m_records = 0;
 };
 
 }  // namespace brokerscope

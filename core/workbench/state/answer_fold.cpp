@@ -64,4 +64,14 @@ OffsetsOverview AnswerFold::overview(const AnswerOptions& options) const {
     return m_parts->collector.overview(m_parts->fold, options);
 }
 
+std::int64_t AnswerFold::firstSuperseded(std::int32_t partition) const {
+    return m_parts->collector.firstSuperseded(partition);
+}
+
+// Faults are not counted by partition.
+bool AnswerFold::forget(std::int32_t partition) {
+    m_parts->fold.takeState(partition);
+    return m_parts->collector.forget(partition) && m_parts->fold.faults().count() == 0;
+}
+
 }  // namespace brokerscope

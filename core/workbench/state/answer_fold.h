@@ -17,12 +17,16 @@ public:
     // The batches of each partition come in the order of their offsets; partitions may alternate. Where a reading
     // does not begin at the start of a partition, its first entry must say so by TopicEntry::first or ::segment.
     void take(const TopicEntry& entry);
-    // Ends the fold. Call it once, before answers() and overview().
+    // Before answers() and overview(). More batches of a cluster's __consumer_offsets may follow.
     void finish();
 
     TopicAnswers answers(const AnswerOptions& options) const;
     // Empty for any topic but __consumer_offsets. AnswerOptions::mostRows and ::groups do not limit it.
     OffsetsOverview overview(const AnswerOptions& options) const;
+
+    std::int64_t firstSuperseded(std::int32_t partition) const;  // as in RecordSizes
+    // Drops a partition, so that it can be taken again from its start. False: that failed, and the fold is useless.
+    bool forget(std::int32_t partition);
 
 private:
     struct Parts;

@@ -29,7 +29,12 @@ struct GroupOverview {
     std::int64_t lastCommitMs = -1;
     std::int64_t lastResetMs = -1;
     std::int64_t removedMs = -1;
-    std::int64_t emptyForMs = -1;  // how long it had been empty when it was removed
+    std::int64_t emptyForMs = -1;        // how long it had been empty when it was removed
+    std::int64_t firstRecord = -1;       // offsets in its partition
+    std::int64_t lastCommitRecord = -1;  // or its last record, if it is removed or has never committed
+    std::optional<OffsetRemoval> lastRemoval;
+    std::uint64_t otherBackwardCommits = 0;            // records that are not part of a reset
+    std::optional<BackwardCommit> lastBackwardCommit;  // of those
 };
 
 struct PartitionOverview {
@@ -40,13 +45,13 @@ struct PartitionOverview {
     std::int64_t rateSinceMs = -1;   // the first commit after its last gap in offsets
     std::string busiestGroup;        // the one with the most records
     std::int64_t ratePeriodMs = 0;   // what the rates of its groups are over, from rateSinceMs on
+    PartitionCompaction compaction;
 };
 
 struct OffsetsOverview {
     std::vector<GroupOverview> groups;                                    // by id, removed ones too
     std::vector<PartitionOverview> partitions;                            // ascending; those with a batch
     std::vector<std::shared_ptr<const OffsetsTransaction>> transactions;  // the oldest first
-    std::uint64_t otherBackwardCommits = 0;                               // records that are not part of a reset
     std::int64_t latestMs = -1;                                           // of any record
 };
 

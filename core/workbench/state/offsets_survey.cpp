@@ -25,8 +25,8 @@ void addGroupState(const GroupState& state, GroupOverview& group) {
     }
 }
 
-void addRates(const CommitActivity& activity, OffsetsOverview& overview) {
-    for (const CommitRate& rate : activity.rates()) {
+void addRates(const CommitActivity& activity, std::int64_t nowMs, OffsetsOverview& overview) {
+    for (const CommitRate& rate : activity.rates(nowMs)) {
         const auto group = std::ranges::lower_bound(overview.groups, rate.group, {}, &GroupOverview::id);
         if (group != overview.groups.end() && group->id == rate.group) {
             group->recordsPerSecond = rate.roundedPerSecond();
@@ -34,7 +34,7 @@ void addRates(const CommitActivity& activity, OffsetsOverview& overview) {
         }
     }
     for (PartitionOverview& partition : overview.partitions) {
-        const RatePeriod period = activity.ratePeriod(partition.partition);
+        const RatePeriod period = activity.ratePeriod(partition.partition, nowMs);
         partition.rateSinceMs = period.sinceMs;
         partition.ratePeriodMs = period.lengthMs;
     }
@@ -57,6 +57,7 @@ void OffsetsSurvey::beginBatch(const TopicEntry& entry, const TopicStateFold& fo
     const auto [found, isFirst] = m_partitions.try_emplace(entry.partition);
     if (isFirst) {
         found->second.isFromStart = isAtLogStart(entry);
+        found->second.isInSegments = entry.segment != nullptr;
     }
     const auto state = fold.states().find(entry.partition);
     found->second.bytesBeforeBatch = state != fold.states().end() ? state->second->counts().bytes : 0;
@@ -65,6 +66,16 @@ void OffsetsSurvey::beginBatch(const TopicEntry& entry, const TopicStateFold& fo
 void OffsetsSurvey::takeRecord(std::int32_t partition, const RecordView& view, const BatchContext& batch) {
     Partition& known = m_partitions[partition];
     known.latestMs = std::max(known.latestMs, view.timestamp);
+    if (view.offset > known.lastOffset) {
+        const bool followsGap = view.offset - 1 != known.lastOffset;
+        if (followsGap || known.lastOffset < 0) {
+            known.hasGap = followsGap && (known.lastOffset >= 0 || known.isFromStart);
+            known.tail = {.first = {partition, view.offset, -1}, .sinceMs = view.timestamp};
+            known.bytesBeforeTail = known.bytesBeforeBatch.value_or(0);
+        }
+        known.lastOffset = view.offset;
+        ++known.tail.records;
+    }
     if (!batch.isTransactional) {
         return;
     }
@@ -76,18 +87,24 @@ void OffsetsSurvey::takeRecord(std::int32_t partition, const RecordView& view, c
 }
 
 void OffsetsSurvey::takeOperation(const GroupOperation& operation) {
-    // A marker repeats the changes of its transaction's records.
-    if (operation.kind == GroupOperationKind::TransactionCommitted ||
-        operation.kind == GroupOperationKind::TransactionAborted) {
-        return;
-    }
     Partition& partition = m_partitions[operation.partition];
     auto found = partition.groups.find(operation.group->id);
     if (found == partition.groups.end()) {
         found = partition.groups.emplace(operation.group->id, Group{GroupRecordTracker(partition.isFromStart)}).first;
     }
     Group& group = found->second;
+    // A marker repeats the changes of its transaction's records.
+    if (operation.kind == GroupOperationKind::TransactionCommitted ||
+        operation.kind == GroupOperationKind::TransactionAborted) {
+        for (const GroupStateChange& change : operation.changes) {
+            noteBackwardCommit(group, operation, change);
+        }
+        return;
+    }
     group.records += operation.changes.size();
+    group.firstRecord = group.firstRecord < 0 ? operation.firstOffset : group.firstRecord;
+    group.lastRecord = operation.lastOffset;
+    trackOffsetRemoval(group.lastRemoval, operation);
     for (const GroupStateChange& change : operation.changes) {
         if (!isOffsetCommit(change.key.type)) {
             group.tracker.takeGroupRecord(change.key, change.isTombstone, change.after, operation.timestampMs);
@@ -99,6 +116,12 @@ void OffsetsSurvey::takeOperation(const GroupOperation& operation) {
     group.removedMs = isRemoved ? std::max<std::int64_t>(operation.timestampMs, 0) : -1;
 }
 
+void OffsetsSurvey::noteBackwardCommit(Group& group, const GroupOperation& operation, const GroupStateChange& change) {
+    if (change.isBackwardCommit()) {
+        group.lastBackwardCommit = backwardCommitOf(operation, change);
+    }
+}
+
 void OffsetsSurvey::takeCommit(Group& group, const GroupOperation& operation, const GroupStateChange& change) {
     TrackedCommit commit{.place = change.record, .timestampMs = operation.timestampMs};
     commit.isTransactional = change.pending != nullptr;
@@ -108,7 +131,10 @@ void OffsetsSurvey::takeCommit(Group& group, const GroupOperation& operation, co
         commit.previousRecord = change.commitBefore->record;
     }
     m_changes.clear();
-    group.tracker.takeCommit(commit, m_changes);
+    if (group.tracker.takeCommit(commit, m_changes) < 0) {
+        noteBackwardCommit(group, operation, change);
+    }
+    group.lastCommitRecord = change.record.offset;
     for (const RecordedReset& reset : m_changes) {
         std::erase_if(group.resets, [&reset](const RecordedReset& known) { return known.first == reset.first; });
         if (!reset.isWithdrawn) {
@@ -123,13 +149,21 @@ void OffsetsSurvey::takeCommit(Group& group, const GroupOperation& operation, co
 }
 
 void OffsetsSurvey::addGroups(const Partition& partition, const GroupStateReplay& replay,
-                              const CommitActivity& activity, OffsetsOverview& overview) {
+                              const CommitActivity& activity, const AnswerOptions& options, OffsetsOverview& overview) {
     std::uint64_t busiestRecords = 0;
     for (const auto& [id, known] : partition.groups) {
         GroupOverview& group = overview.groups.emplace_back();
         group.id = id;
         group.partition = replay.partition();
         group.records = known.records;
+        group.firstRecord = known.firstRecord;
+        group.lastCommitRecord =
+            known.removedMs < 0 && known.lastCommitRecord >= 0 ? known.lastCommitRecord : known.lastRecord;
+        group.lastBackwardCommit = known.lastBackwardCommit;
+        if (known.lastRemoval) {
+            group.lastRemoval =
+                judgedRemoval(*known.lastRemoval, options.retention ? options.retention() : std::nullopt);
+        }
         if (known.removedMs >= 0) {
             group.presence = GroupPresence::Removed;
             group.removedMs = known.removedMs;
@@ -143,7 +177,7 @@ void OffsetsSurvey::addGroups(const Partition& partition, const GroupStateReplay
             group.lastResetMs = reset.timestampMs;
         }
         const std::uint64_t backward = activity.backwardCount(id);
-        overview.otherBackwardCommits += backward - std::min(backward, backInResets);
+        group.otherBackwardCommits = backward - std::min(backward, backInResets);
         if (known.records > busiestRecords) {
             busiestRecords = known.records;
             overview.partitions.back().busiestGroup = id;
@@ -179,8 +213,26 @@ void OffsetsSurvey::addTransactions(const Partition& partition, const GroupState
     }
 }
 
+PartitionCompaction OffsetsSurvey::compactionOf(const Partition& partition, const TopicStateFold& fold,
+                                                bool isOfCluster) {
+    PartitionCompaction compaction = partition.tail;
+    const std::int32_t number = compaction.first.partition;
+    if (number < 0) {
+        return compaction;
+    }
+    compaction.bytes = fold.states().at(number)->counts().bytes - partition.bytesBeforeTail;
+    const bool hasAllRecords = (isOfCluster || partition.isInSegments) && fold.faults().count() == 0 &&
+                               std::ranges::count(fold.missing(), number, &MissingRecords::partition) == 0;
+    if (hasAllRecords && partition.hasGap) {
+        compaction.state = PartitionCompaction::State::Compacted;
+    } else if (hasAllRecords && partition.isFromStart) {
+        compaction.state = PartitionCompaction::State::Uncompacted;
+    }
+    return compaction;
+}
+
 OffsetsOverview OffsetsSurvey::overview(const TopicStateFold& fold, const CommitActivity& activity,
-                                        std::int64_t nowMs) const {
+                                        const AnswerOptions& options) const {
     OffsetsOverview overview;
     for (const auto& [number, state] : fold.states()) {
         const auto* groups = dynamic_cast<const GroupTopicState*>(state.get());
@@ -192,8 +244,9 @@ OffsetsOverview OffsetsSurvey::overview(const TopicStateFold& fold, const Commit
         sizes.partition = number;
         sizes.records = state->counts().records;
         sizes.bytes = state->counts().bytes;
-        addGroups(partition->second, groups->replay(), activity, overview);
-        addTransactions(partition->second, groups->replay(), nowMs, overview);
+        sizes.compaction = compactionOf(partition->second, fold, options.isOfCluster);
+        addGroups(partition->second, groups->replay(), activity, options, overview);
+        addTransactions(partition->second, groups->replay(), options.nowMs, overview);
     }
     std::ranges::stable_sort(overview.groups, {}, &GroupOverview::id);
     std::ranges::sort(overview.transactions, {}, [](const auto& one) { return std::tuple(one->startMs, one->first); });
@@ -202,7 +255,7 @@ OffsetsOverview OffsetsSurvey::overview(const TopicStateFold& fold, const Commit
             markBlocked(overview, *transaction);
         }
     }
-    addRates(activity, overview);
+    addRates(activity, options.nowMs, overview);
     overview.latestMs = fold.latestMs();
     return overview;
 }

@@ -29,7 +29,8 @@ struct ReadingStart {
     std::int64_t value = 0;  // an offset, or ms since 1970
     bool follow = false;     // go on with records that come
     ReadingEnd until = {};
-    bool isLatest = false;  // only the latest record of each key
+    bool isLatest = false;                                   // only the latest record of each key
+    std::map<std::int32_t, std::int64_t> startOffsets = {};  // of a cluster: as in FetchOptions
 
     bool isNarrowed() const { return until.isSet() || isLatest; }
 };

@@ -65,6 +65,12 @@ struct BatchPlace {
     std::int64_t checkpoint = -1;
 };
 
+// Records of a search that were counted, but not kept.
+struct OmittedRecords {
+    int commits = 0;
+    int markers = 0;
+};
+
 // A batch, or a message before there were batches, with its rows. Offsets that are missing were compacted away, or are
 // of control batches that the reader was not given.
 struct TopicBatch {
@@ -87,7 +93,8 @@ struct TopicBatch {
     std::int64_t missingBefore = 0;  // offsets between the batch before it in the partition and this one
     std::int64_t missingWithin = 0;  // offsets that it spans and has no records for; 0 where faulty
     BatchPlace place;
-    std::uint32_t records = 0;  // that were read of it, wanted or not
+    std::uint32_t records = 0;          // that were read of it, wanted or not
+    OmittedRecords omittedBefore = {};  // between the batch before it in the chunk and this one
 };
 
 struct DecidedTransaction {

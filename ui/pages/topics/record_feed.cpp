@@ -2,6 +2,7 @@
 
 #include "core/storage/consumer_offsets/group_type.h"
 #include "core/workbench/topics/topic_scan.h"
+#include "ui/pages/topics/models/commit_thinning.h"
 #include "ui/pages/topics/models/log_gaps.h"
 #include "ui/pages/topics/models/row_matches.h"
 #include "ui/pages/topics/models/topic_list_model.h"
@@ -45,6 +46,8 @@ void RecordFeed::begin(Workbench& workbench, const ReadingContext& context, cons
     if (!searchesText(topic, start, options.textSearch)) {
         m_search.text.clear();
     }
+    m_countsCommits = !m_search.group.isEmpty() && m_search.text.isEmpty() && !start.follow && !start.isLatest &&
+                      options.textSearch != TextSearch::Never && !isKnownToBeSmall(topic, start.partition);
     m_coverage.partition = m_start.partition;
     m_coverage.group = m_search.group;
     m_coverage.hasOnlyMatches = !m_search.text.isEmpty();
@@ -64,9 +67,8 @@ void RecordFeed::begin(Workbench& workbench, const ReadingContext& context, cons
         scan.pauseAfterBytes = kUnaskedPauseBytes;
     }
     ReadingStart fetched = start;
-    if (m_options.readsEarlierRecords) {
-        scan.firstOffset = start.value;
-        fetched.from = FetchFrom::Beginning;
+    if (options.endOffset) {
+        fetched.until = {ReadingEnd::Kind::Offset, *options.endOffset};
     }
     auto source =
         topicSource(workbench, context, topic, fetched, scan.isSearch() ? KeptResponses::Small : KeptResponses::All);
@@ -108,6 +110,7 @@ void RecordFeed::clear() {
     m_coverage = {};
     m_rows.model().setCoverage(m_coverage);
     m_isSettled = false;
+    m_readRows = 0;
 }
 
 void RecordFeed::cancel() {
@@ -176,13 +179,25 @@ void RecordFeed::appendWaiting(bool mayDrop) {
     }
 }
 
+SharedTopicPiece RecordFeed::thinned(const SharedTopicPiece& chunk) {
+    m_readRows += chunk->rows.size();
+    if (!m_countsCommits || m_readRows <= kNewestInternalRecords) {
+        return chunk;
+    }
+    SharedTopicPiece rest = withoutInnerCommits(*chunk);
+    m_coverage.omittedRecords += chunk->rows.size() - rest->rows.size();
+    return rest;
+}
+
 void RecordFeed::take() {
     if (m_reading == nullptr) {
         return;
     }
     // Before the chunks, so that it never claims more than they hold.
     const TopicReadingStatus status = m_reading->status();
-    std::ranges::copy(m_reading->take(), std::back_inserter(m_waiting));
+    for (const SharedTopicPiece& chunk : m_reading->take()) {
+        m_waiting.push_back(thinned(chunk));
+    }
     Q_EMIT statusChanged();  // first, so that a message about an awaited record stays
     const bool isAtEnd = m_coverage.progress == RowProgress::Done;
     appendWaiting(m_start.follow && (isAtEnd || !m_coverage.isSearch()));
@@ -192,7 +207,7 @@ void RecordFeed::take() {
     if (!m_waiting.empty()) {
         Q_EMIT statusChanged();  // it was paused
     }
-    if (m_options.isForOneRecord && m_rows.model().keptCount() > kMaxRowsAfterRecord) {
+    if (m_options.isForOneRecord && status.records > kMaxRowsAfterRecord) {
         m_reading->cancel();
     }
     if (!status.isOver && m_reading->status().isOver) {
@@ -221,7 +236,7 @@ void RecordFeed::updateCoverage(const TopicReadingStatus& status) {
     const bool isEmptyFile = status.isOver && !status.isCancelled && status.wanted == 0;
     m_coverage.hasEnd =
         (isAtEnd || isEmptyFile) && m_waiting.empty() && (!hasProblem || (status.isCancelled && isAtEnd));
-    m_coverage.hasEnd = m_coverage.hasEnd && !start.until.isSet();
+    m_coverage.hasEnd = m_coverage.hasEnd && !start.until.isSet() && !m_options.endOffset;
     if (start.follow && isAtEnd && !status.isOver && !status.isPaused) {
         m_coverage.untilMs = RowCoverage().untilMs;
     } else if (start.follow) {

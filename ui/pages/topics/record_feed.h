@@ -25,9 +25,8 @@ enum class TextSearch : std::uint8_t { IfRowsMayOverflow, Always, Never };
 struct RecordOptions {
     bool isAsked = true;  // false: it pauses before it has read much
     TextSearch textSearch = TextSearch::IfRowsMayOverflow;
-    bool isForOneRecord = false;  // it stops soon after the start
-    // With a start at an offset: the records before it are read too, for the previous values that rows show.
-    bool readsEarlierRecords = false;
+    bool isForOneRecord = false;                 // it stops soon after the start
+    std::optional<std::int64_t> endOffset = {};  // unlike ReadingStart::until, it is not passed on to later readings
 };
 
 // Reads a topic into the rows of a view, and keeps their RowCoverage true. At the limit of rows it stops until
@@ -60,6 +59,7 @@ Q_SIGNALS:
 
 private:
     TopicScan makeScan();
+    SharedTopicPiece thinned(const SharedTopicPiece& chunk);
     void take();
     void appendWaiting(bool mayDrop);
     void updateCoverage(const TopicReadingStatus& status);
@@ -71,6 +71,8 @@ private:
     RowCoverage m_coverage;
     std::deque<SharedTopicPiece> m_waiting;  // there is no room for the first of them
     bool m_isSettled = false;
+    bool m_countsCommits = false;  // long runs of them are not kept
+    std::uint64_t m_readRows = 0;
     std::unique_ptr<TopicReading> m_reading;
 };
 

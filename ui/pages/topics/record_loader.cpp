@@ -3,6 +3,7 @@
 #include "core/storage/consumer_offsets/group_type.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/overview/overview_tab.h"
+#include "ui/pages/topics/record_groups_panel.h"
 #include "ui/pages/topics/state/key_history_panel.h"
 
 #include <QTableView>
@@ -77,6 +78,7 @@ void RecordLoader::beginReading(const ReadingStart& start, const RecordOptions& 
     }
     m_isOfCluster = topic.isOfCluster();
     m_readTopicId = selectedTopicId();
+    m_parts.detail.groups().setSource(m_isOfCluster ? &m_workbench : nullptr, m_readTopicId);
     TopicRowContext context{&m_context.registry(), topic.name.toStdString(), {}, m_context.limits()};
     context.decodedAs = internalTopicOf(m_context.registry(), context.topic);
     context.nameOf = m_parts.directory.topicNames();
@@ -151,7 +153,8 @@ void RecordLoader::followFilter() {
     // A typed name may be incomplete, and files have no newer records.
     const bool readsGroup =
         isNewGroup && !search.group.isEmpty() && !(hasAllRecords && (search.isGroupTyped || !m_isOfCluster));
-    if (!readsGroup && m_parts.feed.search().includes(search)) {
+    const bool lacksCommits = coverage.omittedRecords > 0 && !search.text.isEmpty();
+    if (!readsGroup && !lacksCommits && m_parts.feed.search().includes(search)) {
         if (isNewGroup && !search.isGroupTyped) {
             m_parts.rows.awaitLast();
         }

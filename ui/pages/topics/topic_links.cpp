@@ -1,5 +1,6 @@
 #include "ui/pages/topics/topic_links.h"
 
+#include "core/base/saturated.h"
 #include "core/storage/consumer_offsets/group_type.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/overview/overview_tab.h"
@@ -8,6 +9,13 @@
 #include <QTableView>
 
 namespace brokerscope {
+namespace {
+
+// About 2 MB of commits, so that the last ones have previous values.
+constexpr std::int64_t kOffsetsBeforeLastCommit = 20'000;
+constexpr std::int64_t kOffsetsAfterRecord = 2000;
+
+}  // namespace
 
 TopicLinks::TopicLinks(Workbench& workbench, const TopicsParts& parts, TopicOpener& opener, RecordLoader& loader,
                        QObject* parent)
@@ -145,31 +153,34 @@ void TopicLinks::showRecordsOf(const QString& group, const QString& filter) {
     }
 }
 
-// An offset of -1 stands for the group's latest record.
+// An offset of -1 stands for the group's last commit, and a partition of -1 for the group's.
 void TopicLinks::showOverviewLink(const QString& group, int partition, qint64 offset) {
     Q_EMIT leavingOverview();
-    const ListedTopic& topic = *m_parts.picker.chosen();
     m_parts.tabs.setCurrent(TopicTabs::Tab::Records);
     m_parts.rows.filterBar().setFilter({}, group);
-    if (group.isEmpty()) {
+    const OverviewTab& overview = m_parts.tabs.overview();
+    const GroupOverview* known = overview.groupOf(group, partition);
+    if (known == nullptr) {
         m_loader.readRecord(partition, offset);
         return;
     }
-    const bool fitsInRows =
-        m_parts.tabs.overview().recordsOf(group) <= kNewestInternalRecords || isKnownToBeSmall(topic, partition);
-    if (offset < 0) {
-        m_loader.readGroup({partition >= 0 ? partition : groupStartOf(topic, group).partition,
-                            fitsInRows || !topic.isOfCluster() ? FetchFrom::Beginning : FetchFrom::BeforeEnd},
-                           true);
+    const std::vector<PartitionOverview>& partitions = overview.survey()->offsets.partitions;
+    const auto read = std::ranges::find(partitions, known->partition, &PartitionOverview::partition);
+    const bool isSmall = std::cmp_less_equal(read->bytes, kMaxUnaskedBytes);
+    if (isSmall && offset < 0) {
+        m_loader.readGroup({known->partition}, true);
         return;
     }
-    if (fitsInRows) {
-        m_loader.readFrom({partition});
+    const std::int64_t wanted = offset >= 0 ? offset : known->lastCommitRecord;
+    if (isSmall) {
+        m_loader.readFrom({known->partition});
     } else {
-        m_loader.readFrom({partition, FetchFrom::Offset, offset},
-                          {.isForOneRecord = true, .readsEarlierRecords = true});
+        const std::int64_t first =
+            offset >= 0 ? offset : std::max(known->firstRecord, wanted - kOffsetsBeforeLastCommit);
+        m_loader.readFrom({known->partition, FetchFrom::Offset, first},
+                          {.isForOneRecord = true, .endOffset = saturatedSum(wanted, kOffsetsAfterRecord)});
     }
-    m_parts.rows.awaitRecord(partition, offset);
+    m_parts.rows.awaitRecord(known->partition, wanted);
 }
 
 }  // namespace brokerscope

@@ -7,6 +7,7 @@
 #include "core/workbench/topics/log_bounds.h"
 #include "core/workbench/workbench.h"
 #include "ui/models/base/value_format.h"
+#include "ui/pages/topics/overview/overview_sentences.h"
 #include "ui/parts/group_health.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
@@ -23,7 +24,8 @@ namespace brokerscope {
 namespace {
 
 constexpr int kEndOfPartitionNumbers = 6;
-constexpr int kBusiestGroupColumn = 8;
+constexpr int kFirstOffsetsColumn = 8;
+constexpr int kOffsetsColumns = 2;
 
 using StableOffsets = std::map<std::int32_t, std::optional<std::int64_t>>;  // by partition
 
@@ -70,7 +72,7 @@ OverviewRows partitionRows(const ListedTopic& topic, const TopicInfo* info, Topi
                               partition.leader >= 0 ? QString::number(partition.leader)
                               : info != nullptr     ? TopicOverview::tr("none")
                                                     : QString(),
-                              brokers(partition.replicas), brokers(partition.inSync), QString()});
+                              brokers(partition.replicas), brokers(partition.inSync)});
     }
     return found;
 }
@@ -145,6 +147,7 @@ TopicOverview::TopicOverview(Kind kind, Workbench& workbench, ReadingContext con
                                                     {"leader", tr("Leader")},
                                                     {"replicas", tr("Replicas")},
                                                     {"isr", tr("ISR")},
+                                                    {"compacted-up-to", tr("Compacted up to")},
                                                     {"busiest-group", tr("Busiest group")}},
                                                    0, kEndOfPartitionNumbers, this))
     , m_status(new ElidedLabel({}, ElidedLabel::Rank::Muted, this)) {
@@ -160,12 +163,13 @@ TopicOverview::TopicOverview(Kind kind, Workbench& workbench, ReadingContext con
     showRows();
 }
 
-void TopicOverview::setBusiestGroups(const std::vector<PartitionOverview>& partitions) {
-    std::map<QString, QString> groups;
+void TopicOverview::setOffsetsPartitions(const std::vector<PartitionOverview>& partitions) {
+    std::map<QString, QStringList> cells;
     for (const PartitionOverview& partition : partitions) {
-        groups[QString::number(partition.partition)] = shownText(QString::fromStdString(partition.busiestGroup));
+        cells[QString::number(partition.partition)] = QStringList{
+            compactionText(partition.compaction), shownText(QString::fromStdString(partition.busiestGroup))};
     }
-    if (std::exchange(m_busiestGroups, groups) != groups) {
+    if (std::exchange(m_offsetsCells, cells) != cells) {
         showRows();
     }
 }
@@ -173,10 +177,13 @@ void TopicOverview::setBusiestGroups(const std::vector<PartitionOverview>& parti
 void TopicOverview::showRows() {
     if (m_kind == Kind::Partitions) {
         for (QStringList& row : m_rows) {
-            const auto group = m_busiestGroups.find(row.front());
-            row[kBusiestGroupColumn] = group != m_busiestGroups.end() ? group->second : QString();
+            const auto cells = m_offsetsCells.find(row.front());
+            row = row.first(kFirstOffsetsColumn) +
+                  (cells != m_offsetsCells.end() ? cells->second : QStringList(kOffsetsColumns));
         }
-        m_view->setColumnHidden(kBusiestGroupColumn, m_busiestGroups.empty());
+        for (int column = kFirstOffsetsColumn; column < m_table->columnCount(); ++column) {
+            m_view->setColumnHidden(column, m_offsetsCells.empty());
+        }
     }
     m_table->setTexts(m_rows);
 }

@@ -27,7 +27,8 @@ public:
 
     // Asks the cluster, if it is one of its topics. Null: it is cleared.
     void load(const ListedTopic* topic, const std::shared_ptr<const ClusterSnapshot>& snapshot);
-    void setBusiestGroups(const std::vector<PartitionOverview>& partitions);  // none: the column is hidden
+    // What the overview of __consumer_offsets has found; none: its columns are hidden.
+    void setOffsetsPartitions(const std::vector<PartitionOverview>& partitions);
     TextTable& table() const { return *m_table; }
 
 Q_SIGNALS:
@@ -43,7 +44,7 @@ private:
     QTableView* m_view = nullptr;
     ElidedLabel* m_status;
     std::vector<QStringList> m_rows;
-    std::map<QString, QString> m_busiestGroups;  // by the text of the partition's number
+    std::map<QString, QStringList> m_offsetsCells;  // by the text of the partition's number
     LatestWork m_work;
 };
 

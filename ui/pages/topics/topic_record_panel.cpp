@@ -5,6 +5,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/topics/models/topic_words.h"
+#include "ui/pages/topics/record_groups_panel.h"
 #include "ui/pages/topics/ruler/ruler_batches.h"
 #include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/tab_row.h"
@@ -23,7 +24,8 @@ namespace brokerscope {
 TopicRecordPanel::TopicRecordPanel(const SchemaRegistry& registry, const TopicRowsModel& rows, QWidget* parent)
     : QWidget(parent)
     , m_rows(rows)
-    , m_tabs(new TabRow({tr("Fields"), tr("JSON"), tr("Batch"), tr("History of this key")}, tr("Record view"), this))
+    , m_tabs(new TabRow({tr("Fields"), tr("JSON"), tr("Batch"), tr("History of this key"), tr("Committed past")},
+                        tr("Record view"), this))
     , m_writing(new SegmentedControl({tr("Text"), tr("JSON"), tr("Hex")}, m_tabs))
     , m_location(new ElidedLabel({}, ElidedLabel::Rank::Muted, m_tabs))
     , m_ruler(new BatchRuler(this))
@@ -31,7 +33,8 @@ TopicRecordPanel::TopicRecordPanel(const SchemaRegistry& registry, const TopicRo
     , m_openCommitted(new QPushButton(this))
     , m_inspector(new RecordInspector(registry, this))
     , m_text(new QPlainTextEdit(this))
-    , m_history(new KeyHistoryPanel(this)) {
+    , m_history(new KeyHistoryPanel(this))
+    , m_groups(new RecordGroupsPanel(this)) {
     setUpText();
     m_location->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
     m_tabs->row().addWidget(m_writing);
@@ -42,7 +45,7 @@ TopicRecordPanel::TopicRecordPanel(const SchemaRegistry& registry, const TopicRo
     layout->addWidget(m_tabs);
     layout->addWidget(m_ruler);
     layout->addWidget(m_batchFacts);
-    for (QWidget* view : QWidgetList{m_inspector, m_text, m_history}) {
+    for (QWidget* view : QWidgetList{m_inspector, m_text, m_history, m_groups}) {
         view->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);  // or the tabs would move with the view
         layout->addWidget(view, 1);
     }
@@ -90,6 +93,7 @@ void TopicRecordPanel::showView() {
     m_text->setVisible(view() == View::Json);
     m_writing->setVisible(view() == View::Json);
     m_history->setVisible(view() == View::History);
+    m_groups->setVisible(view() == View::Groups);
     m_inspector->setWholeBatch(isBatch);
     RulerBatches around = isBatch ? batchesAround(m_rows, m_place) : RulerBatches();
     m_ruler->setBatches(std::move(around.batches), around.current);
@@ -156,8 +160,11 @@ void TopicRecordPanel::show(const TopicRowsModel::Place& place) {
     if (const bool hasHistory = !context.decodedAs.empty(); hasHistory != m_tabs->tabs().isTabVisible(kHistoryTab)) {
         setView(View::Fields);
         m_tabs->tabs().setTabVisible(kHistoryTab, hasHistory);
+        m_tabs->tabs().setTabVisible(static_cast<int>(View::Groups), !hasHistory);
         m_tabs->tabs().updateGeometry();
     }
+    m_groups->showRecord({context.topic, place.isValid() ? place.batch().partition : -1},
+                         place.isValid() ? place.row->offset : -1);
     m_location->setText(place.isValid()
                             ? QStringLiteral("%1-%2 @ %3")
                                   .arg(QString::fromStdString(context.topic), QString::number(place.batch().partition),

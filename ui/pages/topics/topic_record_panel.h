@@ -12,15 +12,16 @@ namespace brokerscope {
 class BatchRuler;
 class ElidedLabel;
 class KeyHistoryPanel;
+class RecordGroupsPanel;
 class TabRow;
 
-// The selected record: its fields and bytes, its text, its batch among its neighbours, and the history of its key. GUI
-// thread. The registry must outlive it and the work of the pool.
+// The selected record: its fields and bytes, its text, its batch among its neighbours, the history of its key, and the
+// groups that have committed past it. GUI thread. The registry must outlive it and the work of the pool.
 class TopicRecordPanel : public QWidget {
     Q_OBJECT
 
 public:
-    enum class View : std::uint8_t { Fields, Json, Batch, History };
+    enum class View : std::uint8_t { Fields, Json, Batch, History, Groups };
 
     TopicRecordPanel(const SchemaRegistry& registry, const TopicRowsModel& rows, QWidget* parent);
 
@@ -35,6 +36,7 @@ public:
     QString text() const;  // as it is shown
     Inspector& inspector() const { return *m_inspector; }
     KeyHistoryPanel& history() const { return *m_history; }
+    RecordGroupsPanel& groups() const { return *m_groups; }
     SegmentedControl& writing() const { return *m_writing; }
 
 Q_SIGNALS:
@@ -63,6 +65,7 @@ private:
     RecordInspector* m_inspector;
     QPlainTextEdit* m_text;
     KeyHistoryPanel* m_history;
+    RecordGroupsPanel* m_groups;
     std::shared_ptr<SharedHistory> m_shared;
 };
 

@@ -4,6 +4,7 @@
 #include "core/storage/history/make_topic_state.h"
 #include "core/storage/state/topic_state.h"
 #include "ui/pages/topics/models/topic_sources.h"
+#include "ui/pages/topics/overview/overview_export_button.h"
 #include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/state/state_panel.h"
 #include "ui/pages/topics/tab_row.h"
@@ -23,7 +24,8 @@ TopicTabs::TopicTabs(Workbench& workbench, const ReadingContext& context, TopicD
     , m_compare(new QPushButton(tr("Compare with brokers…"), m_row))
     , m_pages(new QStackedWidget(this))
     , m_state(new StatePanel(this))
-    , m_overview(new OverviewTab(workbench, context, directory, this)) {
+    , m_overview(new OverviewTab(workbench, context, directory, this))
+    , m_export(new OverviewExportButton(*m_overview, m_row)) {
     setFrameShape(QFrame::StyledPanel);
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
@@ -35,6 +37,7 @@ TopicTabs::TopicTabs(Workbench& workbench, const ReadingContext& context, TopicD
     for (QPushButton* button : {m_decodeAs, m_produce, m_compare}) {
         m_row->row().addWidget(button);
     }
+    m_row->row().addWidget(m_export);
     m_decodeAs->setToolTip(tr("Set the format or schema of this topic's keys and values"));
     m_produce->setToolTip(tr("Write a record to this topic"));
     m_compare->setToolTip(tr("Compare the state built from the records with what the brokers report now"));
@@ -45,7 +48,8 @@ TopicTabs::TopicTabs(Workbench& workbench, const ReadingContext& context, TopicD
     connect(partitions, &TopicOverview::activated, this, &TopicTabs::partitionActivated);
     connect(m_overview, &OverviewTab::statusChanged, partitions, [this, partitions] {
         const TopicSurvey* survey = m_overview->survey();
-        partitions->setBusiestGroups(survey != nullptr ? survey->offsets.partitions : std::vector<PartitionOverview>());
+        partitions->setOffsetsPartitions(survey != nullptr ? survey->offsets.partitions
+                                                           : std::vector<PartitionOverview>());
     });
     connect(groups, &TopicOverview::activated, this, &TopicTabs::groupActivated);
     auto* layout = new QVBoxLayout(this);
@@ -82,6 +86,7 @@ void TopicTabs::setTopic(const ListedTopic* topic) {
 void TopicTabs::showCurrent() {
     m_pages->setCurrentIndex(m_row->tabs().currentIndex());
     m_compare->setVisible(current() == Tab::State || current() == Tab::Overview);
+    m_export->setVisible(current() == Tab::Overview);
     Q_EMIT currentChanged();
 }
 

@@ -9,6 +9,7 @@ class QStackedWidget;
 
 namespace brokerscope {
 
+class OverviewExportButton;
 class OverviewTab;
 class StatePanel;
 class TabRow;
@@ -32,6 +33,7 @@ public:
     QWidget& records() const;                // empty, for the page to fill
     StatePanel& state() const { return *m_state; }
     OverviewTab& overview() const { return *m_overview; }
+    OverviewExportButton& overviewExport() const { return *m_export; }
 
 Q_SIGNALS:
     void currentChanged();
@@ -52,6 +54,7 @@ private:
     QStackedWidget* m_pages;
     StatePanel* m_state;
     OverviewTab* m_overview;
+    OverviewExportButton* m_export;
 };
 
 }  // namespace brokerscope

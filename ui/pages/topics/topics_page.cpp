@@ -4,6 +4,7 @@
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/models/topic_words.h"
+#include "ui/pages/topics/overview/overview_export_button.h"
 #include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/payload_filters.h"
 #include "ui/pages/topics/state/broker_comparison_window.h"
@@ -117,6 +118,10 @@ void TopicsPage::connectTabs() {
     m_settled->callOnTimeout(this, &TopicsPage::readNewest);
     connect(&m_tabs->overview(), &OverviewTab::statusChanged, this, &TopicsPage::showStatus);
     connect(&m_bar->overviewAction(), &QPushButton::clicked, &m_tabs->overview(), &OverviewTab::act);
+    connect(&m_tabs->overviewExport(), &OverviewExportButton::finished, this,
+            [this](bool isGood, const QString& message) {
+                m_messages->showMessage(isGood ? StatusKind::Ok : StatusKind::Error, message);
+            });
     connect(m_tabs, &TopicTabs::currentChanged, this, &TopicsPage::showTab);
     connect(m_tabs, &TopicTabs::groupActivated, this, &TopicsPage::groupWanted);
     connect(m_tabs, &TopicTabs::partitionActivated, this, [this](const QString& partition) {
@@ -306,6 +311,7 @@ void TopicsPage::reload() {
         m_tabs->overview().reload();
     } else if (ReadingStart start = m_feed->start(); hasReading() && !(start.follow && isReading())) {
         RecordOptions options = m_feed->options();
+        options.endOffset.reset();
         // Nothing follows the new end.
         start.from = start.from == FetchFrom::End ? firstStartOf(*topic) : start.from;
         start.follow = false;

@@ -3,6 +3,7 @@
 #include "tests/unit/core/workbench/state/offsets_log.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/pages/topics/overview/offsets_overview_panel.h"
+#include "ui/pages/topics/overview/overview_export_button.h"
 #include "ui/pages/topics/overview/overview_tab.h"
 #include "ui/pages/topics/state/key_history_panel.h"
 #include "ui/pages/topics/state/key_record_model.h"
@@ -20,9 +21,11 @@
 #include "ui/widgets/title_bar.h"
 
 #include <QDateTime>
+#include <QFile>
 #include <QLineEdit>
 #include <QProcess>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTableView>
 #include <QTest>
 
@@ -204,7 +207,6 @@ TEST_F(SameOffsets, TheOverviewHasTheAnswersOfBscope) {
     EXPECT_EQ(compared["reset"], 1);
     EXPECT_EQ(compared["pendingOffset"], 1);
     EXPECT_EQ(overview.groups.size(), 5U);
-    EXPECT_EQ(overview.otherBackwardCommits, 0U);
     EXPECT_THAT(page.bar().facts().toStdString(), HasSubstr("all 12 016 records"));
 }
 
@@ -212,7 +214,9 @@ TEST_F(SameOffsets, SentencesBarsAndGroupsLeadOn) {
     openOverview();
     OffsetsOverviewPanel& panel = page.tabs().overview().offsets();
     const QAbstractItemModel& sentences = *panel.sentences().model();
-    ASSERT_EQ(sentences.rowCount(), 2);
+    ASSERT_EQ(sentences.rowCount(), 3);
+    EXPECT_EQ(sentences.index(2, 0).data().toString(),
+              u"Offsets of expired expired or were deleted; which is unknown.");
     EXPECT_THAT(sentences.index(0, 0).data().toString().toStdString(),
                 HasSubstr("open for 5 min at the last record. It blocks held, and"));
     EXPECT_THAT(sentences.index(1, 0).data().toString().toStdString(),
@@ -235,6 +239,31 @@ TEST_F(SameOffsets, SentencesBarsAndGroupsLeadOn) {
     const TextTable& partitions = page.tabs().currentOverview()->table();
     ASSERT_TRUE(waitFor([&] { return partitions.rowCount() == 2; }));
     EXPECT_EQ(partitions.index(0, partitions.columnCount() - 1).data().toString(), u"busy");
+    EXPECT_EQ(partitions.index(0, partitions.columnCount() - 2).data().toString(), u"never");
+    EXPECT_TRUE(partitions.index(1, partitions.columnCount() - 2).data().toString().contains(u':'));
+}
+
+TEST_F(SameOffsets, TheExportHasTheObjectsOfBscopeAndTheShownGroups) {
+    openOverview();
+    OverviewExportButton& button = page.tabs().overviewExport();
+    const auto exported = [&](OverviewExportButton::Form form) {
+        QFile file(QString::fromStdString(logs.path() + "/export"));
+        QSignalSpy finished(&button, &OverviewExportButton::finished);
+        button.saveAs(form, file.fileName());
+        EXPECT_TRUE(finished.wait(kWaitMs) && file.open(QIODevice::ReadOnly));
+        return file.readAll().trimmed().split('\n');
+    };
+    const std::vector<nlohmann::json> printedChecks = runOffsets({"--answers"});
+    std::vector<nlohmann::json> checks;
+    for (const QByteArray& line : exported(OverviewExportButton::Form::ChecksJson)) {
+        checks.push_back(nlohmann::json::parse(line.toStdString()));
+    }
+    EXPECT_EQ(checks, printedChecks);
+    page.tabs().overview().offsets().bars().select(9);
+    const QByteArrayList groups = exported(OverviewExportButton::Form::GroupsCsv);
+    ASSERT_EQ(groups.size(), 3);
+    EXPECT_THAT(groups[2].toStdString(),
+                ::testing::AllOf(::testing::StartsWith("expired,removed,0,9,2,"), ::testing::EndsWith("Z,unknown")));
 }
 
 TEST_F(SameOffsets, TheOverviewOutlastsAnotherTopic) {

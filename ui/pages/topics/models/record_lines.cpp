@@ -40,7 +40,8 @@ void RecordLines::add(const TopicPiece& piece, std::uint32_t number, std::span<c
         const bool isMarker = batch.isControl && batch.transaction != 0 && row.info.size > 0 && !batch.isFaulty;
         (outcomes == kAnyOutcome ? m_added : m_undecided)
             .push_back({latest, number, index, commitKeyOf(piece, row), batch.transaction, outcomes, isMarker, false,
-                        batch.partition, row.roundOffset});
+                        batch.partition, row.roundOffset,
+                        index == batch.firstRow ? batch.omittedBefore : OmittedRecords()});
         m_dependsOnOutcomes = m_dependsOnOutcomes || outcomes != kAnyOutcome;
     }
 }
@@ -144,6 +145,8 @@ void RecordLines::findRuns(const TransactionStates& states) {
         for (; at < m_records.size() && folds(m_records[at]); ++at) {
             run.isExpanded = run.isExpanded || m_records[at].isExpanded;
             ++run.count;
+            run.omittedCommits += m_records[at].omittedBefore.commits;
+            run.omittedMarkers += m_records[at].omittedBefore.markers;
             if (m_records[at].isMarker) {
                 ++run.markers;
                 continue;
@@ -152,7 +155,7 @@ void RecordLines::findRuns(const TransactionStates& states) {
             run.partitions += std::exchange(keyRuns[key], run.first) != run.first ? 1 : 0;
             run.groups += std::exchange(groupRuns[m_groupOfKey[key]], run.first) != run.first ? 1 : 0;
         }
-        if (run.count - run.markers >= kMinCommitRun) {
+        if (run.commits() >= kMinCommitRun) {
             run.line = lineOf(run.first);
             m_runs.push_back(run);
         }

@@ -34,6 +34,7 @@ public:
         bool isExpanded = false;  // a run is expanded if any of its records is
         std::int32_t partition = -1;
         std::int64_t roundOffset = -1;  // TopicRow::roundOffset
+        OmittedRecords omittedBefore = {};
     };
     struct Run {
         int first = 0;  // in records()
@@ -44,6 +45,10 @@ public:
         int markers = 0;  // included in `count`
         bool isExpanded = false;
         std::optional<RecordedReset> reset = {};  // all of it, even if a filter hides some of its records
+        std::int64_t omittedCommits = 0;          // not included in `count`
+        std::int64_t omittedMarkers = 0;
+
+        std::int64_t commits() const { return count - markers + omittedCommits; }
     };
     struct Line {
         int record = 0;            // of a heading, the first of its run

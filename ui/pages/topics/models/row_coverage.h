@@ -36,6 +36,7 @@ struct RowCoverage {
     // Rows that were replaced by the next ones at the row limit, and the matches among them.
     std::uint64_t replacedRows = 0;
     std::uint64_t replacedMatches = 0;
+    std::uint64_t omittedRecords = 0;     // within runs of commits, which count them
     std::shared_ptr<const LogGaps> gaps;  // of __consumer_offsets; else null
 
     std::int64_t partitionBytes = -1;  // -1: not known
@@ -44,7 +45,7 @@ struct RowCoverage {
     bool isSearch() const { return hasOnlyMatches || !group.isEmpty(); }
     bool isWhole() const { return hasStart && hasEnd; }
     // Whether the rows give the right state, of the group or of all, up to the last of them.
-    bool hasHistory() const { return hasStart && !hasOnlyMatches && !hasOnlyLatest; }
+    bool hasHistory() const { return hasStart && !hasOnlyMatches && !hasOnlyLatest && omittedRecords == 0; }
 };
 
 }  // namespace brokerscope

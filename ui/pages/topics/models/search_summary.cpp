@@ -34,6 +34,10 @@ public:
         } else if (m_rows.evictedCount() > 0) {
             summary.parts.append(tr("the first %1 were dropped at the row limit").arg(records(m_rows.evictedCount())));
         }
+        if (m_coverage.omittedRecords > 0) {
+            summary.parts.append(
+                tr("%1 within runs of commits were only counted").arg(records(m_coverage.omittedRecords)));
+        }
         summary.offer = offer();
         if (countsReplacedMatches() && m_coverage.hasEnd) {
             summary.offerText = tr("Start again");
@@ -65,7 +69,8 @@ private:
 
     QString countedMatches() const {
         const std::uint64_t waiting = m_rows.waitingCount();
-        const std::uint64_t count = m_rows.matchCount() + (countsReplacedMatches() ? m_coverage.replacedMatches : 0);
+        const std::uint64_t count = m_rows.matchCount() + m_coverage.omittedRecords +
+                                    (countsReplacedMatches() ? m_coverage.replacedMatches : 0);
         QString matches = countText(count, tr("match"), tr("matches"));
         if (count == 0 && (!coversAll() || waiting > 0)) {
             matches = tr("No matches yet");

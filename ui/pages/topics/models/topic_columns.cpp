@@ -58,16 +58,18 @@ public:
         }
         const bool endsOnOtherDay = QDateTime::fromMSecsSinceEpoch(line.row.timestamp).date() !=
                                     QDateTime::fromMSecsSinceEpoch(line.lastTimestamp).date();
-        const auto markers = static_cast<std::uint64_t>(line.heading->markers);
+        const auto markers = static_cast<std::uint64_t>(line.heading->markers + line.heading->omittedMarkers);
         const QString transactions =
             markers == 0
                 ? QString()
                 : QStringLiteral(", ") + countText(markers, tr("committed transaction"), tr("committed transactions"));
-        return tr("%1 %2 commits to %3, until %4")
-            .arg(arrow, grouped(line.heading->count - line.heading->markers),
-                 countText(static_cast<std::uint64_t>(line.heading->partitions), tr("partition"), tr("partitions")) +
-                     transactions,
-                 clock(line.lastTimestamp, endsOnOtherDay));
+        const QString pattern = line.heading->omittedCommits > 0 ? tr("%1 %2 commits to %3, until %4 (not all listed)")
+                                                                 : tr("%1 %2 commits to %3, until %4");
+        return pattern.arg(
+            arrow, grouped(line.heading->commits()),
+            countText(static_cast<std::uint64_t>(line.heading->partitions), tr("partition"), tr("partitions")) +
+                transactions,
+            clock(line.lastTimestamp, endsOnOtherDay));
     }
 
     static QString type(const TopicLine& line) {

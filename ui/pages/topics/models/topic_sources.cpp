@@ -57,6 +57,7 @@ std::unique_ptr<TopicSource> wholeSource(Workbench& workbench, const ReadingCont
                                                               (start.partition ? 1 : std::max(topic.partitions, 1)))
                         : start.value;
     options.follow = start.follow;
+    options.startOffsets = start.startOffsets;
     options.endOffset = start.until.offset();
     options.isInternal = true;
     options.keepsLargeResponses = kept == KeptResponses::All && !start.isLatest;

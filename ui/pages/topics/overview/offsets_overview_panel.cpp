@@ -93,7 +93,7 @@ QWidget* OffsetsOverviewPanel::makeGroups() {
     m_filter = new SearchField(tr("Filter groups"), m_groupPage);
     followFontWidth(*m_filter, kGroupFilterWidth);
     m_allPartitions = new QPushButton(tr("All partitions"), m_groupPage);
-    auto* note = new ElidedLabel(tr("Rates are since the last compaction."), ElidedLabel::Rank::Muted, m_groupPage);
+    auto* note = new ElidedLabel(tr("Rates are from the last compaction on."), ElidedLabel::Rank::Muted, m_groupPage);
     m_checksButton = new QPushButton(tr("Checks"), m_groupPage);
     m_checksButton->setMenu(new QMenu(m_checksButton));
     m_table = makeOverviewGroupTable(*m_shownGroups, m_groupPage);
@@ -145,6 +145,15 @@ void OffsetsOverviewPanel::setSurvey(std::shared_ptr<const TopicSurvey> survey) 
     m_sentenceList->setVisible(m_survey != nullptr);
     showBars();
     showGroupCount();
+}
+
+std::vector<const GroupOverview*> OffsetsOverviewPanel::shownGroups() const {
+    std::vector<const GroupOverview*> groups;
+    for (int row = 0; m_survey != nullptr && row < m_shownGroups->rowCount(); ++row) {
+        const int position = m_shownGroups->mapToSource(m_shownGroups->index(row, 0)).row();
+        groups.push_back(&m_survey->offsets.groups.at(static_cast<std::size_t>(position)));
+    }
+    return groups;
 }
 
 void OffsetsOverviewPanel::clearFilters() {
@@ -204,10 +213,10 @@ void OffsetsOverviewPanel::showBars() {
             if (read != partitions.end()) {
                 bar.size = static_cast<std::int64_t>(read->bytes);
                 bar.blocked = static_cast<std::int64_t>(read->blockedBytes);
-                bar.details =
-                    tr("%1, most of them by %2\nRates are since %3")
-                        .arg(countText(read->records, tr("record"), tr("records")),
-                             shownText(QString::fromStdString(read->busiestGroup)), clockOrDateText(read->rateSinceMs));
+                bar.details = tr("%1, most of them by %2\nCompacted up to: %3\nRates are since %4")
+                                  .arg(countText(read->records, tr("record"), tr("records")),
+                                       shownText(QString::fromStdString(read->busiestGroup)),
+                                       compactionText(read->compaction), clockOrDateText(read->rateSinceMs));
             }
             if (bar.blocked > 0) {
                 legend = {{tr("can be compacted"), 0}, {tr("behind an open transaction"), Legend::kErrorTint}};

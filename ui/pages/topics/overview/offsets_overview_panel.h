@@ -35,6 +35,7 @@ public:
     void setSurvey(std::shared_ptr<const TopicSurvey> survey);                      // null: there is none yet
     void updateSentences(const TransactionalIdOf& transactionalIdOf);
     void clearFilters();
+    std::vector<const GroupOverview*> shownGroups() const;  // in the order of the table; they point into the survey
 
     EmptyPage& placeholder() const { return *m_placeholder; }  // in place of the groups while there is no survey
     ProblemList& sentences() const { return *m_sentenceList; }

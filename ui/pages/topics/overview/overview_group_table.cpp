@@ -1,5 +1,6 @@
 #include "ui/pages/topics/overview/overview_group_table.h"
 
+#include "core/text/records/answer_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/topic_words.h"
 #include "ui/parts/group_words.h"
@@ -17,7 +18,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr int kRateBarWidth = 70;
+constexpr int kRateBarWidth = 40;
 constexpr qreal kRateBarStrength = 0.45;
 
 struct OverviewGroupCells {
@@ -27,6 +28,11 @@ public:
     using Row = OverviewGroupRow;
 
     static QString name(const Row& row) { return shownText(QString::fromStdString(row.group.id)); }
+
+    // Whether it has not committed since.
+    static bool isLastRemovalFinal(const GroupOverview& group) {
+        return group.lastRemoval->timestampMs >= group.lastCommitMs;
+    }
 
     static QString state(const Row& row) {
         const GroupOverview& group = row.group;
@@ -43,17 +49,28 @@ public:
             case GroupPresence::Removed:
                 break;
         }
-        return group.emptyForMs < 0 ? tr("removed") : tr("removed after %1 empty").arg(briefSpanText(group.emptyForMs));
+        const RemovalCause cause =
+            group.lastRemoval && isLastRemovalFinal(group) ? group.lastRemoval->cause : RemovalCause::Unknown;
+        return cause == RemovalCause::Unknown ? tr("removed")
+                                              : QString::fromStdString(std::string(removalCauseName(cause)));
     }
 
     static QString stateDetails(const Row& row) {
         if (row.group.isBlocked) {
             return tr("An open transaction holds one of its commits, so its consumers cannot fetch that offset.");
         }
-        if (row.group.presence == GroupPresence::Removed && row.group.removedMs >= 0) {
-            return tr("Deleted or expired at %1. The record does not say which.").arg(momentText(row.group.removedMs));
+        const GroupOverview& group = row.group;
+        QStringList lines;
+        if (group.presence == GroupPresence::Removed) {
+            lines.append(group.emptyForMs < 0 ? tr("Removed at %1.").arg(momentText(group.removedMs))
+                                              : tr("Removed at %1, after %2 without members.")
+                                                    .arg(momentText(group.removedMs), spanText(group.emptyForMs)));
         }
-        return {};
+        if (const auto& removal = group.lastRemoval) {
+            lines.append(tr("Offsets were removed at %1; %2.")
+                             .arg(momentText(removal->timestampMs), QString::fromStdString(removalReason(*removal))));
+        }
+        return lines.join(u'\n');
     }
 
     static QString rate(const Row& row) {

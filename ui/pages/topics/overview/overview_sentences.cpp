@@ -1,8 +1,6 @@
 #include "ui/pages/topics/overview/overview_sentences.h"
 
 #include "ui/models/base/value_format.h"
-#include "ui/pages/topics/models/search_summary.h"
-#include "ui/pages/topics/models/topic_sources.h"
 #include "ui/pages/topics/models/topic_words.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/group_words.h"
@@ -10,6 +8,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace brokerscope {
@@ -41,6 +40,7 @@ public:
                                            "checked for deletion.");
             m_sentences.push_back({StatusKind::Ok, found});
         }
+        addRemovals();
         addRecentTransactions();
         return std::move(m_sentences);
     }
@@ -50,14 +50,6 @@ private:
 
     const TopicAnswer& answer(TopicQuestion question) const {
         return *std::ranges::find(m_survey.answers.answers, question, &TopicAnswer::question);
-    }
-
-    // A group's records are searched for in all of its partition.
-    QString linkText(const QString& label, const RecordPlace& record) const {
-        const std::vector<PartitionOverview>& partitions = m_survey.offsets.partitions;
-        const auto partition = std::ranges::find(partitions, record.partition, &PartitionOverview::partition);
-        const std::int64_t bytes = partition != partitions.end() ? static_cast<std::int64_t>(partition->bytes) : 0;
-        return bytes > kMaxUnaskedBytes ? withSize(label, bytes) : label;
     }
 
     void addIncompleteness() {
@@ -100,7 +92,6 @@ private:
         }
         if (transaction.groups.size() == 1) {
             sentence.group = QString::fromStdString(transaction.groups.front());
-            sentence.link = linkText(sentence.link, transaction.first);
         }
         m_sentences.push_back(std::move(sentence));
     }
@@ -129,8 +120,8 @@ private:
             const auto& reset = std::get<GroupReset>(resets.rows[i]);
             const QString text = tr("%1 was reset at %2. %3.")
                                      .arg(name(reset.group), clockOrDateText(reset.timestampMs), resetMovesText(reset));
-            m_sentences.push_back({StatusKind::Warning, text, linkText(tr("Show records"), reset.first), reset.first,
-                                   QString::fromStdString(reset.group)});
+            m_sentences.push_back(
+                {StatusKind::Warning, text, tr("Show records"), reset.first, QString::fromStdString(reset.group)});
         }
         if (const std::uint64_t earlier = resets.count() - listed; earlier > 0) {
             addCheck(StatusKind::Warning, countText(earlier, tr("earlier reset."), tr("earlier resets.")),
@@ -138,12 +129,59 @@ private:
         }
     }
 
+    void addBackwardCommit(const GroupOverview& group) {
+        const BackwardCommit& commit = *group.lastBackwardCommit;
+        QString text = tr("%1 moved %2-%3 back from %4 to %5 at %6, without a reset.")
+                           .arg(name(group.id), name(commit.topic), QString::number(commit.partition),
+                                QString::number(commit.offsetBefore), QString::number(commit.offsetAfter),
+                                clockOrDateText(commit.timestampMs));
+        if (group.otherBackwardCommits > 1) {
+            text += u' ' + countText(group.otherBackwardCommits - 1, tr("earlier commit also moved back."),
+                                     tr("earlier commits also moved back."));
+        }
+        m_sentences.push_back(
+            {StatusKind::Warning, text, tr("Show record"), commit.after, QString::fromStdString(group.id)});
+    }
+
     void addBackwardCommits() {
-        if (const std::uint64_t count = m_survey.offsets.otherBackwardCommits; count > 0) {
-            addCheck(StatusKind::Warning,
-                     countText(count, tr("commit moved an offset back without being a reset."),
-                               tr("commits moved an offset back without being a reset.")),
-                     tr("Show commits"), TopicQuestion::BackwardCommits);
+        std::vector<const GroupOverview*> groups;
+        for (const GroupOverview& group : m_survey.offsets.groups) {
+            if (group.otherBackwardCommits > 0) {
+                groups.push_back(&group);
+            }
+        }
+        std::ranges::stable_sort(groups, std::ranges::greater(), [](const GroupOverview* group) {
+            return group->lastBackwardCommit ? group->lastBackwardCommit->timestampMs : -1;
+        });
+        std::vector<std::string> others;
+        for (std::size_t i = 0; i < groups.size(); ++i) {
+            if (i < kMaxNamedGroups && groups[i]->lastBackwardCommit) {
+                addBackwardCommit(*groups[i]);
+            } else {
+                others.push_back(groups[i]->id);
+            }
+        }
+        if (!others.empty()) {
+            addCheck(StatusKind::Warning, tr("%1 moved offsets back without a reset.").arg(namesOf(others)),
+                     tr("Show all backward commits"), TopicQuestion::BackwardCommits);
+        }
+    }
+
+    void addRemovals() {
+        std::map<RemovalCause, std::vector<std::string>> groups;
+        for (const GroupOverview& group : m_survey.offsets.groups) {
+            if (group.lastRemoval) {
+                groups[group.lastRemoval->cause].push_back(group.id);
+            }
+        }
+        for (const auto& [cause, pattern] :
+             {std::pair(RemovalCause::Expired, tr("Offsets of %1 expired (inferred).")),
+              std::pair(RemovalCause::Deleted, tr("Offsets of %1 were deleted before they could expire (inferred).")),
+              std::pair(RemovalCause::Unknown, tr("Offsets of %1 expired or were deleted; which is unknown."))}) {
+            if (groups.contains(cause)) {
+                addCheck(StatusKind::Info, pattern.arg(namesOf(groups[cause])), tr("Show removals"),
+                         TopicQuestion::Removals);
+            }
         }
     }
 
@@ -172,6 +210,14 @@ private:
 };
 
 }  // namespace
+
+QString compactionText(const PartitionCompaction& compaction) {
+    if (compaction.state == PartitionCompaction::State::Compacted) {
+        return clockOrDateText(compaction.sinceMs);
+    }
+    return compaction.state == PartitionCompaction::State::Uncompacted ? SentenceWriter::tr("never")
+                                                                       : SentenceWriter::tr("unknown");
+}
 
 std::vector<OverviewSentence> overviewSentences(const TopicSurvey& survey, const TransactionalIdOf& transactionalIdOf) {
     return SentenceWriter(survey).write(transactionalIdOf);

@@ -32,6 +32,9 @@ struct OverviewSentence {
 
 using TransactionalIdOf = std::function<QString(std::int64_t producerId)>;  // empty: not known
 
+// "04:55:30", the time up to which it was compacted; or "never", or "unknown".
+QString compactionText(const PartitionCompaction& compaction);
+
 // The most urgent first, and never none.
 std::vector<OverviewSentence> overviewSentences(const TopicSurvey& survey, const TransactionalIdOf& transactionalIdOf);
 

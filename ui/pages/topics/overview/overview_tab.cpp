@@ -1,7 +1,7 @@
 #include "ui/pages/topics/overview/overview_tab.h"
 
 #include "core/storage/consumer_offsets/group_type.h"
-#include "core/workbench/state/answer_fold.h"
+#include "core/workbench/state/offsets_retention.h"
 #include "core/workbench/state/topic_existence.h"
 #include "core/workbench/topics/log_bounds.h"
 #include "ui/models/base/value_format.h"
@@ -17,28 +17,18 @@
 
 #include <QDateTime>
 
-#include <mutex>
-
 namespace brokerscope {
 
-// The reading's thread feeds it, and afterwards one thread of the pool at a time asks it.
-struct OverviewTab::Folding {
-    Folding(const ReadingContext& context, const std::string& decodedAs)
-        : reader(context.registry()), answers(reader, *reader.topic(decodedAs), context.limits()) {}
+namespace {
 
-    TopicSurvey survey(const AnswerOptions& options) {
-        const std::scoped_lock lock(mutex);
-        if (!std::exchange(isFinished, true)) {
-            answers.finish();
-        }
-        return {answers.answers(options), answers.overview(options), options.nowMs, {}};
+// Freeing a large state takes too long for the GUI thread.
+void releaseOnPool(std::shared_ptr<ResumableFold> folding) {
+    if (folding != nullptr) {
+        QThreadPool::globalInstance()->start([folding = std::move(folding)]() mutable { folding.reset(); });
     }
+}
 
-    TopicRecordReader reader;
-    AnswerFold answers;
-    std::mutex mutex;
-    bool isFinished = false;
-};
+}  // namespace
 
 OverviewTab::OverviewTab(Workbench& workbench, ReadingContext context, TopicDirectory& directory, QWidget* parent)
     : QStackedWidget(parent)
@@ -64,7 +54,7 @@ OverviewTab::OverviewTab(Workbench& workbench, ReadingContext context, TopicDire
     connect(&m_fold, &TopicFold::finished, this, &OverviewTab::finishReading);
     connect(&directory, &TopicDirectory::transactionNamed, this, &OverviewTab::showSentences);
     connect(&directory, &TopicDirectory::hangingFound, this, [this](const HangingFound& found) {
-        if (m_folding != nullptr && m_survey != nullptr) {
+        if (m_folding != nullptr && m_survey != nullptr && !isOffsetsTopic()) {
             m_hanging = found;
             m_checks->setHangingStatus(found.problem);
             conclude();
@@ -78,14 +68,27 @@ bool OverviewTab::isOffsetsTopic() const {
     return m_topic && internalTopicOf(m_context.registry(), m_topic->name.toStdString()) == kOffsetsTopic;
 }
 
-void OverviewTab::clear() {
-    if (m_survey != nullptr && m_failure.isEmpty() && isOffsetsTopic()) {
-        m_earlier = Earlier{m_topic->name, m_topic->origin(), m_survey};
+bool OverviewTab::isResumable() const {
+    return isOffsetsTopic() && m_topic->isOfCluster();
+}
+
+void OverviewTab::forget() {
+    if (m_earlier) {
+        releaseOnPool(std::move(m_earlier->folding));
     }
+    m_earlier.reset();
+}
+
+void OverviewTab::clear() {
     m_fold.clear();
+    if (m_survey != nullptr && m_survey->problems.isEmpty() && isOffsetsTopic()) {
+        forget();
+        m_earlier = Earlier{m_topic->name, m_topic->origin(), m_survey, std::move(m_folding)};
+    }
+    m_checking.cancel();
     m_concluding.cancel();
     m_askingBounds.cancel();
-    m_folding.reset();
+    releaseOnPool(std::move(m_folding));
     m_topic.reset();
     m_startedMs = -1;
     m_failure.clear();
@@ -103,6 +106,7 @@ void OverviewTab::load(const ListedTopic& topic, std::shared_ptr<const ClusterSn
     }
     if (m_startedMs < 0 && m_earlier && m_earlier->topic == topic.name && m_earlier->origin == topic.origin()) {
         m_startedMs = std::max<std::int64_t>(m_earlier->survey->nowMs, 0);
+        m_folding = std::move(m_earlier->folding);
         takeSurvey(m_earlier->survey);
         forget();
     } else if (m_startedMs < 0 && (!topic.isOfCluster() || !isKnownToBeLarge(topic, std::nullopt))) {
@@ -156,34 +160,73 @@ void OverviewTab::stop() {
 void OverviewTab::act() {
     if (m_fold.isRunning()) {
         m_fold.setPaused(!m_fold.status().isPaused);
-    } else if (m_topic) {
+    } else if (m_topic && !m_checking.isRunning()) {
         read(true);
     }
 }
 
 void OverviewTab::read(bool isAsked) {
+    m_fold.clear();
     m_concluding.cancel();
     m_failure.clear();
     m_hanging = {};
     m_startedMs = QDateTime::currentMSecsSinceEpoch();
-    m_folding =
-        std::make_shared<Folding>(m_context, internalTopicOf(m_context.registry(), m_topic->name.toStdString()));
-    const auto take = [folding = m_folding](const TopicEntry& entry) {
-        folding->answers.take(entry);
-        return true;
-    };
-    const bool mayBeLarge = m_topic->isOfCluster() && !isKnownToBeSmall(*m_topic, std::nullopt);
-    m_fold.start(m_context.registry(), topicSource(m_workbench, m_context, *m_topic, {}, KeptResponses::Small), take,
-                 !isAsked && mayBeLarge ? kUnaskedPauseBytes : 0);
+    m_needsConfirmation = m_folding != nullptr && isResumable();
+    if (m_needsConfirmation) {
+        checkLog(false);
+        return;
+    }
+    const std::string decodedAs = internalTopicOf(m_context.registry(), m_topic->name.toStdString());
+    releaseOnPool(
+        std::exchange(m_folding, std::make_shared<ResumableFold>(m_context.registry(), decodedAs, m_context.limits())));
+    startFold({}, isAsked);
     takeSurvey(nullptr);
 }
 
+void OverviewTab::checkLog(bool isConfirming) {
+    m_checking.start(
+        this,
+        [folding = m_folding, isConfirming, &workbench = m_workbench,
+         topic = m_topic->name.toStdString()](const CancelToken& cancel) {
+            const auto fetch = batchFetcher(workbench, topic, cancel);
+            return isConfirming ? folding->confirm(fetch, cancel) : folding->resume(fetch, cancel);
+        },
+        [this, isConfirming](const ResumableFold::Resumption& resumption) {
+            if (m_failure.isEmpty()) {
+                m_failure = QString::fromStdString(resumption.problem);
+            }
+            if (!isConfirming || resumption.hasDropped) {
+                startFold(resumption.startOffsets, true);
+            } else {
+                conclude();
+            }
+            showStatus();
+        });
+    showStatus();
+}
+
+void OverviewTab::startFold(const std::map<std::int32_t, std::int64_t>& startOffsets, bool isAsked) {
+    const auto take = [folding = m_folding](const TopicEntry& entry) {
+        folding->take(entry);
+        return true;
+    };
+    const bool mayBeLarge = m_topic->isOfCluster() && !isKnownToBeSmall(*m_topic, std::nullopt);
+    ReadingStart start;
+    start.startOffsets = startOffsets;
+    m_fold.start(m_context.registry(), topicSource(m_workbench, m_context, *m_topic, start, KeptResponses::Small), take,
+                 !isAsked && mayBeLarge ? kUnaskedPauseBytes : 0);
+}
+
 void OverviewTab::finishReading() {
-    m_failure = problemsText(m_fold.status());
+    if (m_failure.isEmpty()) {
+        m_failure = problemsText(m_fold.status());
+    }
     if (m_failure.isEmpty() && hasUnreadEnd(m_fold.status())) {
         m_failure = tr("the connection ended");
     }
-    if (m_failure.isEmpty() || m_fold.status().records > 0) {
+    if (std::exchange(m_needsConfirmation, false)) {
+        checkLog(true);
+    } else if (m_failure.isEmpty() || m_fold.status().records > 0 || m_survey != nullptr) {
         m_checks->setHangingStatus(m_cluster != nullptr ? tr("querying brokers…") : QString());
         conclude();
     }
@@ -194,22 +237,32 @@ void OverviewTab::conclude() {
     AnswerOptions options;
     options.hanging = m_hanging.hanging;
     options.nowMs = m_cluster != nullptr ? m_startedMs : -1;
+    // What could not be continued must not look idle or blocked since.
+    if (m_survey != nullptr && !m_failure.isEmpty()) {
+        options.nowMs = m_survey->nowMs;
+    }
+    options.isOfCluster = m_topic->isOfCluster();
+    // A mirrored copy was written under another cluster's settings.
+    const bool hasRetention = m_cluster != nullptr && m_topic->name.toStdString() == kOffsetsTopic;
     m_concluding.start(
         this,
-        [folding = m_folding, options, &workbench = m_workbench, cluster = m_cluster, problems = m_failure,
-         faults = m_fold.status().faults](const CancelToken& cancel) mutable {
+        [folding = m_folding, options, hasRetention, &workbench = m_workbench, cluster = m_cluster,
+         problems = m_failure, faults = m_fold.status().faults](const CancelToken& cancel) mutable {
             TopicExistence existence(workbench, cluster);
             if (cluster != nullptr) {
                 options.isTopicThere = [&](std::string_view name, const Uuid& id) {
                     return cancel.isCancelled() || existence.mayExist(name, id);
                 };
             }
-            auto survey = std::make_shared<TopicSurvey>(folding->survey(options));
-            survey->answers.topicsCaveat = existence.caveat();
-            survey->answers.unread = std::max(survey->answers.unread, faults);
-            survey->problems = problems;
+            if (hasRetention) {
+                options.retention = offsetsRetentionReader(workbench, cluster, cancel);
+            }
+            auto [answers, offsets] = folding->conclude(options);
+            answers.topicsCaveat = existence.caveat();
+            answers.unread = std::max(answers.unread, faults);
             folding.reset();  // a large state is freed here, not in the GUI thread
-            return survey;
+            return std::make_shared<TopicSurvey>(
+                TopicSurvey{std::move(answers), std::move(offsets), options.nowMs, problems});
         },
         [this](const std::shared_ptr<TopicSurvey>& survey) {
             const bool isFirst = m_survey == nullptr;
@@ -219,7 +272,8 @@ void OverviewTab::conclude() {
                 m_directory.askHanging();
             }
         });
-    if (isOffsetsTopic()) {
+    // Corrupt batches are counted by the reading, so a fold that has some is not continued.
+    if (isOffsetsTopic() && (!isResumable() || m_fold.status().faults > 0)) {
         m_folding.reset();
     }
 }
@@ -239,15 +293,17 @@ void OverviewTab::showSentences() {
     });
 }
 
-std::uint64_t OverviewTab::recordsOf(const QString& group) const {
-    std::uint64_t records = 0;
-    if (m_survey != nullptr) {
-        for (const GroupOverview& found :
-             std::ranges::equal_range(m_survey->offsets.groups, group.toStdString(), {}, &GroupOverview::id)) {
-            records += found.records;
+const GroupOverview* OverviewTab::groupOf(const QString& group, int partition) const {
+    if (m_survey == nullptr) {
+        return nullptr;
+    }
+    for (const GroupOverview& found :
+         std::ranges::equal_range(m_survey->offsets.groups, group.toStdString(), {}, &GroupOverview::id)) {
+        if (partition < 0 || found.partition == partition) {
+            return &found;
         }
     }
-    return records;
+    return nullptr;
 }
 
 QString OverviewTab::statusText() const {
@@ -256,8 +312,11 @@ QString OverviewTab::statusText() const {
         const QString pattern = status.isPaused ? tr("%1 read · stopped at %2 %") : tr("%1 read · %2 %");
         return pattern.arg(bytesCountText(status.bytes), QString::number(status.percent()));
     }
+    if (isBusy()) {
+        return m_checking.isRunning() ? tr("checking the log…") : tr("computing…");
+    }
     if (m_survey == nullptr) {
-        return m_concluding.isRunning() ? tr("computing…") : tr("not read");
+        return tr("not read");
     }
     const QString records = countText(m_survey->answers.records, tr("record"), tr("records"));
     if (!m_failure.isEmpty()) {
@@ -283,7 +342,7 @@ QString OverviewTab::placeholderText() const {
     if (m_fold.isRunning() && m_fold.status().isPaused) {
         return tr("Reading is stopped at %1 %. The overview needs every record.").arg(m_fold.status().percent());
     }
-    if (m_fold.isRunning() || m_concluding.isRunning()) {
+    if (isBusy()) {
         const QString problems = problemsText(m_fold.status());
         return tr("Reading… %1 %").arg(m_fold.status().percent()) + (problems.isEmpty() ? QString() : u'\n' + problems);
     }

@@ -102,6 +102,12 @@ void KeyHistoryPanel::show(const TopicRowsModel::Place& place, std::shared_ptr<S
                                      : tr("Only the records that match the filter were kept."));
         return;
     }
+    if (m_history != nullptr && m_coverage.omittedRecords > 0) {
+        m_history.reset();
+        m_isDue = false;
+        say(tr("Most commits were only counted."));
+        return;
+    }
     if (m_history == nullptr) {
         m_isDue = false;
         say(place.isValid() ? tr("Key history is available for internal topics only.")

@@ -458,7 +458,8 @@ void StatePanel::takeOffer() {
         work();
     } else if (m_coverage.hasHistory() || m_folded != nullptr) {
         fold({});
-    } else if (!m_place.isValid() || (!m_coverage.group.isEmpty() && !m_hasDroppedRows)) {
+    } else if (!m_place.isValid() ||
+               (!m_coverage.group.isEmpty() && !m_hasDroppedRows && m_coverage.omittedRecords == 0)) {
         Q_EMIT historyRequested();
     } else {
         fold({.partition = {}, .offset = m_offset});

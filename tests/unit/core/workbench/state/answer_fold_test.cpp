@@ -27,6 +27,17 @@ std::vector<std::string> infoLinesOf(const OffsetsLog& log) {
     return lines;
 }
 
+WrittenRecord commitAt(std::int64_t commitMs) {
+    return {commit(0, 1).key, FieldBytes().int16(3).int64(1).int32(-1).classicString("").int64(commitMs).take()};
+}
+
+// Version 3: protocol type, generation, no protocol, no leader, the time of its state, no members.
+WrittenRecord emptyClassicAt(std::int64_t stateMs) {
+    return {
+        classic(1, {}).key,
+        FieldBytes().int16(3).classicString("consumer").int32(2).int16(-1).int16(-1).int64(stateMs).int32(0).take()};
+}
+
 TEST(AnswerFold, TheOverviewHasEveryGroup) {
     OffsetsLog log;
     log.writeRecords({classic(1, {{"a", {}, ""}, {"b", {}, ""}}, "active"), classic(2, {}, "empty")});
@@ -114,6 +125,83 @@ TEST(AnswerFold, WhatCompactionLeftOfAStoppedGroupIsNoRate) {
     running.wait(7 * kOneDayMs);
     running.writeRecords({commit(0, 1, "running")});
     EXPECT_EQ(foldOffsets({&stopped, &running}).overview.groups.at(0).recordsPerSecond, 0);
+}
+
+TEST(AnswerFold, TheRateOfAnIdleGroupFallsUntilNow) {
+    OffsetsLog log;
+    log.writeRecords(OffsetsLog::commits(600, 1));
+    log.wait(1000);
+    log.writeRecords(OffsetsLog::commits(600, 2));
+    EXPECT_EQ(foldOffsets({&log}).overview.groups.at(0).recordsPerSecond, 1200);
+    const auto [answers, overview] = foldOffsets({&log}, {.nowMs = OffsetsLog::kStartMs + 120'000});
+    EXPECT_EQ(overview.groups.at(0).recordsPerSecond, 10);
+    EXPECT_EQ(answerRows<BusyGroup>(answers).at(0).roundedPerSecond(), 10);
+}
+
+TEST(AnswerFold, ABackwardCommitIsToldFromThoseOfAReset) {
+    OffsetsLog log;
+    log.writeRecords({classic(1, {{"a", {}, ""}}), commit(0, 40), commit(1, 40)});
+    log.writeRecords({commit(0, 30)});
+    log.wait(60'000);
+    log.writeRecords({classic(2, {})});
+    log.writeRecords(OffsetsLog::commits(2, 5));
+    const GroupOverview group = foldOffsets({&log}).overview.groups.at(0);
+    EXPECT_EQ(group.otherBackwardCommits, 1U);
+    EXPECT_EQ(group.lastBackwardCommit.value().after.offset, 3);
+    EXPECT_EQ(group.lastCommitRecord, 6);
+}
+
+TEST(AnswerFold, OnlyAGapInAWholeLogIsACompaction) {
+    using State = PartitionCompaction::State;
+    OffsetsLog log;
+    const auto compaction = [&log](bool isOfCluster) {
+        return answerRows<PartitionCompaction>(foldOffsets({&log}, {.isOfCluster = isOfCluster}).answers).at(0);
+    };
+    log.writeRecords(OffsetsLog::commits(2, 1));
+    log.wait(1000);
+    log.writeRecords(OffsetsLog::commits(2, 2));
+    EXPECT_EQ(compaction(true).state, State::Uncompacted);
+    log.compact();
+    log.writeRecords({commit(0, 3)});
+    EXPECT_EQ(compaction(true).state, State::Compacted);
+    EXPECT_EQ(compaction(true).first, (RecordPlace{4, 2}));
+    EXPECT_EQ(compaction(true).sinceMs, log.nowMs());
+    EXPECT_EQ(compaction(true).records, 3U);
+    EXPECT_EQ(compaction(false).state, State::Unknown) << "a capture has gaps too";
+}
+
+TEST(AnswerFold, TheRetentionTellsExpiryFromDeletion) {
+    constexpr std::int64_t kCheckMs = 600'000;
+    AnswerOptions options;
+    options.retention = [] { return OffsetsRetention{7 * kOneDayMs, kCheckMs}; };
+    for (const auto& [unusedMs, cause] : {std::pair(7 * kOneDayMs - 1, RemovalCause::Deleted),
+                                          {7 * kOneDayMs, RemovalCause::Expired},
+                                          {7 * kOneDayMs + kCheckMs, RemovalCause::Expired},
+                                          {8 * kOneDayMs, RemovalCause::Unknown}}) {
+        OffsetsLog log;
+        log.writeRecords({commitAt(log.nowMs())});
+        log.wait(unusedMs);
+        log.writeRecords({commitGone(0)});
+        const auto causeWith = [&log](const AnswerOptions& given) {
+            return answerRows<OffsetRemoval>(foldOffsets({&log}, given).answers).at(0).cause;
+        };
+        EXPECT_EQ(causeWith(options), cause) << unusedMs;
+        EXPECT_EQ(causeWith({}), RemovalCause::Unknown) << "the setting is not known";
+        log.compact();
+        EXPECT_EQ(causeWith(options), RemovalCause::Unknown) << "the commit is gone";
+    }
+}
+
+TEST(AnswerFold, TheRetentionOfAClassicGroupCountsFromWhenItBecameEmpty) {
+    OffsetsLog log;
+    log.writeRecords({commitAt(log.nowMs())});
+    log.wait(6 * kOneDayMs);
+    log.writeRecords({emptyClassicAt(log.nowMs())});
+    log.wait(kOneDayMs);
+    log.writeRecords({commitGone(0), gone(2)});
+    const AnswerOptions options{.retention = [] { return OffsetsRetention{7 * kOneDayMs, 1000}; }};
+    const OffsetRemoval removal = answerRows<OffsetRemoval>(foldOffsets({&log}, options).answers).at(0);
+    EXPECT_EQ(removalReason(removal), "deleted (inferred): unused for 1 d, and offsets.retention.minutes is now 10080");
 }
 
 TEST(AnswerFold, OneResetDoesNotHideAnother) {

@@ -421,7 +421,7 @@ TEST_F(TopicsPageTest, EachCheckOfTheOverviewLeadsToItsRecords) {
     page.tabs().setCurrent(TopicTabs::Tab::Overview);
     TopicAnswersPanel& answers = page.tabs().overview().offsets().checks();
     const QAbstractItemModelTester tester(&answers.answers(), QAbstractItemModelTester::FailureReportingMode::Fatal);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return answers.questions().rowCount() == 8; }));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return answers.questions().rowCount() == 10; }));
     const auto choose = [&](TopicQuestion question) {
         answers.questionTable().setCurrentIndex(answers.questions().indexOf(question));
     };
