@@ -33,6 +33,7 @@ std::string escapedControls(std::string_view text, LineBreaks breaks) {
     }
     const std::string shown = displayUtf8(asBytes(text));
     std::string escaped;
+    escaped.reserve(shown.size());
     for (std::size_t i = 0; i < shown.size(); ++i) {
         const auto byte = static_cast<unsigned char>(shown[i]);
         const auto next = static_cast<unsigned char>(i + 1 < shown.size() ? shown[i + 1] : '\0');

@@ -20,7 +20,7 @@ struct LayoutControl {
 // The one that valid UTF-8 starts with.
 constexpr std::optional<LayoutControl> layoutControlAt(std::string_view utf8) {
     constexpr std::uint32_t kArabicLetterMark = 0x061c;
-    if (utf8.starts_with("\xd8\x9c")) {
+    if (utf8.size() >= 2 && static_cast<unsigned char>(utf8[0]) == LayoutControl::kArabicLead && utf8[1] == '\x9c') {
         return LayoutControl{kArabicLetterMark, 2};
     }
     if (utf8.size() < 3 || static_cast<unsigned char>(utf8[0]) != LayoutControl::kPunctuationLead) {

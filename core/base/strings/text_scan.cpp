@@ -16,14 +16,15 @@ std::size_t characterSize(std::uint8_t first) {
 
 // Without a way out, so that it is done for many bytes at once. U+0080 to U+009F are 0xc2 and one of 0x80 to 0x9f.
 bool hasControls(ByteView bytes) {
-    bool found = false;
+    const auto bit = [](bool holds) { return static_cast<std::uint8_t>(holds); };
+    std::uint8_t found = 0;
     for (const std::uint8_t byte : bytes) {
-        found |= (byte < 0x20 && byte != '\t' && byte != '\n' && byte != '\r') || byte == 0x7f;
+        found |= (bit(byte < 0x20) & bit(byte != '\t') & bit(byte != '\n') & bit(byte != '\r')) | bit(byte == 0x7f);
     }
     for (std::size_t i = 1; i < bytes.size(); ++i) {
-        found |= bytes[i - 1] == 0xc2 && bytes[i] <= 0x9f;
+        found |= bit(bytes[i - 1] == 0xc2) & bit(bytes[i] <= 0x9f);
     }
-    return found;
+    return found != 0;
 }
 
 // What follows the first blocks whose bytes are all from 0x20 to 0x7e. The compiler vectorizes the inner loop.

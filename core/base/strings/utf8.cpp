@@ -1,5 +1,6 @@
 #include "core/base/strings/utf8.h"
 
+#include <algorithm>
 #include <cstring>
 
 namespace brokerscope {
@@ -26,25 +27,47 @@ std::size_t sequenceLength(ByteView bytes, std::size_t i) {
     return overlongOrOutside ? 0 : length;
 }
 
+constexpr std::size_t kUtf8WordBytes = sizeof(std::uint64_t);
+
+template <std::size_t Words>
+bool areAsciiWords(const std::uint8_t* bytes) {
+    constexpr std::uint64_t kHighBits = 0x8080808080808080ULL;
+    std::uint64_t all = 0;
+    for (std::size_t i = 0; i < Words; ++i) {
+        std::uint64_t word = 0;
+        std::memcpy(&word, bytes + i * kUtf8WordBytes, kUtf8WordBytes);
+        all |= word;
+    }
+    return (all & kHighBits) == 0;
+}
+
+// A position from `at` on, with only ASCII before it. The size of the bytes if there is nothing else.
+std::size_t skipAsciiWords(ByteView bytes, std::size_t at) {
+    constexpr std::size_t kLongStep = 4;
+    while (bytes.size() - at >= kLongStep * kUtf8WordBytes && areAsciiWords<kLongStep>(&bytes[at])) {
+        at += kLongStep * kUtf8WordBytes;
+    }
+    for (; bytes.size() - at >= kUtf8WordBytes; at += kUtf8WordBytes) {
+        if (!areAsciiWords<1>(&bytes[at])) {
+            return at;
+        }
+    }
+    const bool endsInAscii = bytes.size() >= kUtf8WordBytes && areAsciiWords<1>(&bytes[bytes.size() - kUtf8WordBytes]);
+    return endsInAscii ? bytes.size() : at;
+}
+
 }  // namespace
 
 std::optional<std::size_t> firstInvalidUtf8(ByteView bytes) {
-    std::size_t i = 0;
-    while (i < bytes.size()) {
-        // Most strings are ASCII: eight bytes at a time.
-        if (bytes.size() - i >= 8) {
-            std::uint64_t word = 0;
-            std::memcpy(&word, bytes.data() + i, sizeof(word));
-            if ((word & 0x8080808080808080ULL) == 0) {
-                i += 8;
-                continue;
+    // Most strings are ASCII, or nearly so.
+    for (std::size_t i = skipAsciiWords(bytes, 0); i < bytes.size(); i = skipAsciiWords(bytes, i)) {
+        for (const std::size_t end = std::min(i + kUtf8WordBytes, bytes.size()); i < end;) {
+            const std::size_t length = sequenceLength(bytes, i);
+            if (length == 0) {
+                return i;
             }
+            i += length;
         }
-        const std::size_t length = bytes[i] < 0x80 ? 1 : sequenceLength(bytes, i);
-        if (length == 0) {
-            return i;
-        }
-        i += length;
     }
     return std::nullopt;
 }
