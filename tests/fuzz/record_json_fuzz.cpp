@@ -1,10 +1,12 @@
 #include "core/base/files/text_decoder.h"
+#include "core/payloads/formats/json_line_reader.h"
 #include "core/records/batch_iterator.h"
 #include "core/records/record_reader.h"
 #include "core/records/writing/editable_body.h"
 #include "core/records/writing/record_json.h"
 #include "core/schema/schema_registry.h"
 #include "core/text/records/record_format.h"
+#include "tests/support/json_value_text.h"
 
 #include <cstdlib>
 
@@ -33,6 +35,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     (void)recordListJson({data, size});
     (void)recordLineFromJson(text, size % 2 == 0 ? RecordJsonForm::Written : RecordJsonForm::Fetched);
+    if (testing::jsonValueText(JsonLineReader(Limits()).read(text)) != testing::jsonValueText(parseJson(text, {}))) {
+        std::abort();
+    }
     for (const char* mark : {"", "\xff\xfe", "\xfe\xff"}) {
         const std::string marked = mark + std::string(text);
         if (decodedInChunks(marked, 1) != decodedInChunks(marked, marked.size())) {

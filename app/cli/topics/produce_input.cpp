@@ -38,6 +38,7 @@ ProduceInput::ProduceInput(const CommandContext& context, ProduceInputOptions op
     : m_context(context)
     , m_options(std::move(options))
     , m_isText(m_options.format == "text")
+    , m_json(context.limits)
     , m_lines(context.streams.in, context.limits.frame, [&in = context.streams.in, onIdle = std::move(onIdle)] {
         if (!hasInput(in)) {
             onIdle();
@@ -167,11 +168,15 @@ void ProduceInput::parseText(std::string_view line) {
     record.value.emplace(value.begin(), value.end());
 }
 
-Result<RecordLine> ProduceInput::parseJsonLine(std::string_view line) const {
-    const auto read = [&](bool isBase64) {
-        return recordLineFromJson(line, isBase64 ? RecordJsonForm::Fetched : RecordJsonForm::Written, m_context.limits);
+Result<RecordLine> ProduceInput::parseJsonLine(std::string_view line) {
+    const auto json = m_json.read(line);
+    if (!json) {
+        return tl::unexpected(json.error());
+    }
+    const auto read = [&json](bool isBase64) {
+        return recordLineFromJson(**json, isBase64 ? RecordJsonForm::Fetched : RecordJsonForm::Written);
     };
-    const bool isBase64 = m_options.format != "json-text";
+    const bool isBase64 = m_options.format != std::string_view("json-text");
     auto parsed = read(isBase64);
     if (!parsed && read(!isBase64)) {
         const char* hint =

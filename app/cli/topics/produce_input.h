@@ -2,6 +2,7 @@
 
 #include "app/cli/messages/line_reader.h"
 #include "app/cli/support/command_context.h"
+#include "core/payloads/formats/json_line_reader.h"
 #include "core/payloads/payload_encoder.h"
 #include "core/records/writing/record_json.h"
 
@@ -35,11 +36,12 @@ private:
     Result<void> encode(NewRecord& record) const;
     std::string withPayloadsAsText(std::string_view line) const;
     void parseText(std::string_view line);
-    Result<RecordLine> parseJsonLine(std::string_view line) const;
+    Result<RecordLine> parseJsonLine(std::string_view line);
 
     const CommandContext& m_context;
     ProduceInputOptions m_options;
     bool m_isText;
+    JsonLineReader m_json;
     RecordLine m_line;
     LineReader m_lines;
     std::uint64_t m_lineNumber = 0;

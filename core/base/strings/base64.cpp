@@ -1,25 +1,37 @@
 #include "core/base/strings/base64.h"
 
 #include <algorithm>
+#include <array>
 #include <openssl/evp.h>
 
 namespace brokerscope {
 namespace {
 
-int sextet(char c) {
-    if (c >= 'A' && c <= 'Z') {
-        return c - 'A';
+constexpr std::uint32_t kNoSextet = UINT32_MAX;
+constexpr std::size_t kGroupLetters = 4;
+constexpr std::size_t kGroupBytes = 3;
+constexpr std::uint32_t kMaxGroup = 0xffffff;
+
+constexpr auto kSextets = [] {
+    constexpr std::string_view kShared = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+    std::array<std::uint32_t, UINT8_MAX + 1> sextets{};
+    sextets.fill(kNoSextet);
+    for (std::uint32_t i = 0; i < kShared.size(); ++i) {
+        sextets[static_cast<unsigned char>(kShared[i])] = i;
     }
-    if (c >= 'a' && c <= 'z') {
-        return c - 'a' + 26;
-    }
-    if (c >= '0' && c <= '9') {
-        return c - '0' + 52;
-    }
-    if (c == '+' || c == '-') {
-        return 62;
-    }
-    return c == '/' || c == '_' ? 63 : -1;
+    sextets['+'] = sextets['-'] = kShared.size();
+    sextets['/'] = sextets['_'] = kShared.size() + 1;
+    return sextets;
+}();
+
+// Writes the three bytes of four letters. The result exceeds kMaxGroup if one of them is not base64.
+std::uint32_t decodeBase64Group(const char* letters, std::uint8_t* out) {
+    const auto sextet = [letters](std::size_t i) { return kSextets[static_cast<unsigned char>(letters[i])]; };
+    const std::uint32_t group = sextet(0) << 18U | sextet(1) << 12U | sextet(2) << 6U | sextet(3);
+    out[0] = static_cast<std::uint8_t>(group >> 16U);
+    out[1] = static_cast<std::uint8_t>(group >> 8U);
+    out[2] = static_cast<std::uint8_t>(group);
+    return group;
 }
 
 }  // namespace
@@ -44,22 +56,19 @@ std::optional<ByteBuffer> fromBase64(std::string_view text) {
     if (text.size() % 4 == 1 || !paddingFits) {
         return std::nullopt;
     }
-    ByteBuffer bytes;
-    bytes.reserve(text.size() * 3 / 4);
-    std::uint32_t bits = 0;
-    int count = 0;
-    for (const char c : text) {
-        const int value = sextet(c);
-        if (value < 0) {
-            return std::nullopt;
-        }
-        bits = bits << 6 | static_cast<std::uint32_t>(value);
-        count += 6;
-        if (count >= 8) {
-            count -= 8;
-            bytes.push_back(static_cast<std::uint8_t>(bits >> count));
-        }
+    const std::size_t groups = text.size() / kGroupLetters;
+    ByteBuffer bytes((groups + 1) * kGroupBytes);
+    std::uint8_t* const out = bytes.data();
+    std::uint32_t allBits = 0;
+    for (std::size_t i = 0; i < groups; ++i) {
+        allBits |= decodeBase64Group(&text[i * kGroupLetters], out + i * kGroupBytes);
     }
+    std::array<char, kGroupLetters> last{'A', 'A', 'A', 'A'};
+    std::ranges::copy(text.substr(groups * kGroupLetters), last.begin());
+    if ((allBits | decodeBase64Group(last.data(), out + groups * kGroupBytes)) > kMaxGroup) {
+        return std::nullopt;
+    }
+    bytes.resize(text.size() * kGroupBytes / kGroupLetters);
     return bytes;
 }
 

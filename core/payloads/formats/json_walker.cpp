@@ -1,9 +1,10 @@
 #include "core/payloads/formats/json_walker.h"
 
+#include "core/value/verbatim_text.h"
+
 #include <cctype>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
-#include <utility>
 
 namespace brokerscope {
 
@@ -14,18 +15,15 @@ public:
     explicit JsonWalker(PayloadWalk& walk) : m_walk(walk) {}
 
     bool document() {
-        skip(isBlank);
+        skip(kBlanks);
         const bool isRead = value({}, m_walk.at);
-        skip(isBlank);
+        skip(kBlanks);
         return isRead;
     }
 
 private:
-    static bool isBlank(std::uint8_t byte) {
-        return byte <= ' ' && (byte == ' ' || byte == '\t' || byte == '\r' || byte == '\n');
-    }
-    static bool isDigit(std::uint8_t byte) { return byte >= '0' && byte <= '9'; }
-    static bool isPlainInString(std::uint8_t byte) { return byte >= ' ' && byte != '"' && byte != '\\'; }
+    static constexpr auto kBlanks = [](std::uint8_t c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; };
+    static constexpr auto kDigits = [](std::uint8_t c) { return c >= '0' && c <= '9'; };
 
     std::string_view rest() const { return asText(m_walk.bytes).substr(m_walk.at); }
     std::string_view since(std::size_t from) const { return asText(m_walk.bytes).substr(from, m_walk.at - from); }
@@ -35,18 +33,19 @@ private:
             fmt::format("invalid JSON: expected {}{}", what, rest().empty() ? ", but the bytes end" : ""), m_walk.at);
     }
 
-    template <typename Predicate>
-    bool skip(Predicate isSkipped) {
-        const ByteView bytes = m_walk.bytes;
-        std::size_t at = m_walk.at;
-        while (at < bytes.size() && isSkipped(bytes[at])) {
+    template <class Characters>
+    bool skip(Characters isOneOfThem) {
+        const std::size_t from = m_walk.at;
+        std::size_t at = from;
+        while (at < m_walk.bytes.size() && isOneOfThem(m_walk.bytes[at])) {
             ++at;
         }
-        return std::exchange(m_walk.at, at) != at;
+        m_walk.at = at;
+        return at > from;
     }
 
     bool take(char token) {
-        const bool isThere = m_walk.at < m_walk.bytes.size() && static_cast<char>(m_walk.bytes[m_walk.at]) == token;
+        const bool isThere = m_walk.at < m_walk.bytes.size() && m_walk.bytes[m_walk.at] == token;
         m_walk.at += isThere ? 1 : 0;
         return isThere;
     }
@@ -58,19 +57,30 @@ private:
     }
 
     bool punctuation(char token) {
-        skip(isBlank);
+        skip(kBlanks);
         return take(token);
+    }
+
+    // The usual string, which is printable ASCII without escapes. False: it is another, and nothing was read.
+    bool verbatimString(std::string_view& content) {
+        const std::string_view text = rest();
+        const std::size_t end = text.find('"');
+        if (end == std::string_view::npos || !isVerbatimJson(text.substr(0, end))) {
+            return false;
+        }
+        content = text.substr(0, end);
+        m_walk.at += end + 1;
+        return true;
     }
 
     bool string(std::string_view& content) {
         const std::size_t from = m_walk.at - 1;
         bool hasEscape = false;
-        for (skip(isPlainInString); !take('"'); skip(isPlainInString)) {
+        for (; !take('"'); ++m_walk.at) {
             hasEscape = take('\\') || hasEscape;
             if (rest().empty() || m_walk.bytes[m_walk.at] < ' ') {
                 return expected("a closing quote");
             }
-            ++m_walk.at;
         }
         content = since(from).substr(1, m_walk.at - from - 2);
         if (!hasEscape) {
@@ -86,28 +96,28 @@ private:
 
     bool number() {
         take('-');
-        if (!take('0') && !skip(isDigit)) {
+        if (!take('0') && !skip(kDigits)) {
             return expected("a value");
         }
-        if (take('.') && !skip(isDigit)) {
+        if (take('.') && !skip(kDigits)) {
             return expected("a digit");
         }
         if (take('e') || take('E')) {
             std::ignore = take('+') || take('-');
-            return skip(isDigit) || expected("a digit");
+            return skip(kDigits) || expected("a digit");
         }
         return true;
     }
 
     bool member(bool hasName) {
-        skip(isBlank);
+        skip(kBlanks);
         const std::size_t from = m_walk.at;
         std::string_view name;
-        if (hasName &&
-            !((take('"') || expected("a name in quotes")) && string(name) && (punctuation(':') || expected("\":\"")))) {
+        if (hasName && !((take('"') || expected("a name in quotes")) && (verbatimString(name) || string(name)) &&
+                         (punctuation(':') || expected("\":\"")))) {
             return false;
         }
-        skip(isBlank);
+        skip(kBlanks);
         return value(name, from);
     }
 
@@ -131,16 +141,25 @@ private:
         if (const bool isObject = take('{'); isObject || take('[')) {
             return container(isObject);
         }
-        PayloadNode& node = m_walk.top();
-        if (take('"')) {
-            node.type = "string";
-            std::string_view content;
-            if (!string(content)) {
-                return false;
-            }
-            m_walk.appendText(asBytes(content));
-            return m_walk.close();
+        return (take('"') ? stringValue(first) : literal(first)) && m_walk.close();
+    }
+
+    bool stringValue(std::size_t first) {
+        m_walk.top().type = "string";
+        std::string_view content;
+        if (verbatimString(content)) {
+            m_walk.text += since(first);
+            return true;
         }
+        if (!string(content)) {
+            return false;
+        }
+        m_walk.appendText(asBytes(content));
+        return true;
+    }
+
+    bool literal(std::size_t first) {
+        PayloadNode& node = m_walk.top();
         if (take("null")) {
             node.type = "null";
         } else if (take("true") || take("false")) {
@@ -152,7 +171,7 @@ private:
             }
         }
         m_walk.text += since(first);
-        return m_walk.close();
+        return true;
     }
 
     PayloadWalk& m_walk;

@@ -1,5 +1,6 @@
 #include "core/records/writing/record_json.h"
 
+#include "core/base/strings/base64.h"
 #include "core/base/strings/written_time.h"
 #include "core/codec/byte_writer.h"
 #include "core/records/batch_header.h"
@@ -26,66 +27,108 @@ tl::unexpected<Error> invalidMember(const std::string& path, const JsonMember& m
     return tl::unexpected(Error{MessageId::InvalidValue, {path, member.name, std::move(expected)}, std::nullopt, path});
 }
 
-Result<void> readJsonBytes(const JsonValue& json, RecordJsonForm form, const std::string& path,
+// Where a value is in the JSON. The text is only needed for an error. Borrows its parent and its name.
+struct RecordJsonPath {
+    std::string_view name;
+    const RecordJsonPath* parent = nullptr;
+    std::optional<std::size_t> index = {};  // of an element, which has no name
+
+    RecordJsonPath member(std::string_view memberName) const { return {memberName, this}; }
+    RecordJsonPath element(std::size_t position) const { return {{}, this, position}; }
+    std::string text() const {
+        if (parent == nullptr) {
+            return std::string(name);
+        }
+        return index ? fmt::format("{}[{}]", parent->text(), *index) : fmt::format("{}.{}", parent->text(), name);
+    }
+};
+
+constexpr RecordJsonPath kLinePath{"record"};
+
+// Unlike a std::string, a view is compared with a literal by its size first.
+std::string_view memberNameOf(const JsonMember& member) {
+    return member.name;
+}
+
+Result<std::int64_t> readJsonInteger(const JsonValue& json, std::int64_t least, std::int64_t greatest,
+                                     const RecordJsonPath& path) {
+    if (const auto* value = json.as<std::int64_t>(); value != nullptr && *value >= least && *value <= greatest) {
+        return *value;
+    }
+    return integerFromJson(json, least, greatest, path.text());
+}
+
+Result<void> readJsonBytes(const JsonValue& json, RecordJsonForm form, const RecordJsonPath& path,
                            std::optional<ByteBuffer>& bytes) {
+    if (json.isNull()) {
+        bytes.reset();
+        return {};
+    }
     const auto* text = json.as<std::string>();
     const auto* object = json.as<JsonValue::Object>();
     const bool isWrapped = object != nullptr && object->size() == 1 && object->front().name == "base64";
-    if (text != nullptr && form == RecordJsonForm::Written) {
-        bytes.emplace(text->begin(), text->end());
-        return {};
+    if (text != nullptr) {
+        bytes = form == RecordJsonForm::Written ? ByteBuffer(text->begin(), text->end()) : fromBase64(*text);
+        if (bytes) {
+            return {};
+        }
+    } else if (!isWrapped) {
+        return wrongType(path.text(), R"(a string, null or {"base64":…})", json);
     }
-    if (text == nullptr && !isWrapped && !json.isNull()) {
-        return wrongType(path, R"(a string, null or {"base64":…})", json);
-    }
-    return scalarFromJson(FieldType::Bytes, isWrapped ? object->front().value : json, path).map([&](DraftValue value) {
+    const JsonValue& base64 = isWrapped ? object->front().value : json;
+    return scalarFromJson(FieldType::Bytes, base64, path.text()).map([&](DraftValue value) {
         auto* decoded = std::get_if<ByteBuffer>(&value);
         bytes = decoded != nullptr ? std::optional(std::move(*decoded)) : std::nullopt;
     });
 }
 
-Result<void> readJsonHeader(const JsonValue& json, RecordJsonForm form, const std::string& path,
+Result<void> readJsonHeader(const JsonValue& json, RecordJsonForm form, const RecordJsonPath& path,
                             NewRecord::Header& header) {
     const auto* members = json.as<JsonValue::Object>();
-    if (members == nullptr || std::ranges::count(*members, "key", &JsonMember::name) != 1) {
-        return wrongType(path, "an object with a key and a value", json);
+    if (members == nullptr || std::ranges::count(*members, std::string_view("key"), memberNameOf) != 1) {
+        return wrongType(path.text(), "an object with a key and a value", json);
     }
     for (const JsonMember& member : *members) {
-        if (member.name == "value") {
-            if (auto read = readJsonBytes(member.value, form, path + ".value", header.value); !read) {
+        const std::string_view name = member.name;
+        if (name == "value") {
+            if (auto read = readJsonBytes(member.value, form, path.member(name), header.value); !read) {
                 return read;
             }
-        } else if (member.name != "key") {
-            return invalidMember(path, member, "key or value");
+        } else if (name != "key") {
+            return invalidMember(path.text(), member, "key or value");
         } else if (const auto* key = member.value.as<std::string>()) {
             header.key = *key;
         } else {
-            return wrongType(path + ".key", "a string", member.value);
+            return wrongType(path.member(name).text(), "a string", member.value);
         }
     }
     return {};
 }
 
-Result<void> readJsonHeaders(const JsonValue& json, RecordJsonForm form, const std::string& path,
+Result<void> readJsonHeaders(const JsonValue& json, RecordJsonForm form, const RecordJsonPath& path,
                              std::vector<NewRecord::Header>& headers) {
-    Result<void> read;
     if (const auto* list = json.as<JsonValue::Array>()) {
-        for (std::size_t i = 0; read && i < list->size(); ++i) {
-            read = readJsonHeader((*list)[i], form, fmt::format("{}[{}]", path, i), headers.emplace_back());
+        headers.reserve(list->size());
+        for (std::size_t i = 0; i < list->size(); ++i) {
+            if (auto read = readJsonHeader((*list)[i], form, path.element(i), headers.emplace_back()); !read) {
+                return read;
+            }
         }
     } else if (const auto* members = json.as<JsonValue::Object>()) {
-        for (auto member = members->begin(); read && member != members->end(); ++member) {
-            headers.push_back({member->name, std::nullopt});
-            read = readJsonBytes(member->value, form, path + '.' + member->name, headers.back().value);
+        for (const JsonMember& member : *members) {
+            headers.push_back({member.name, std::nullopt});
+            if (auto read = readJsonBytes(member.value, form, path.member(member.name), headers.back().value); !read) {
+                return read;
+            }
         }
     } else if (!json.isNull()) {
-        return wrongType(path, "an array or an object", json);
+        return wrongType(path.text(), "an array or an object", json);
     }
-    return read;
+    return {};
 }
 
-Result<std::int64_t> readJsonTimestamp(const JsonValue& json, const std::string& path) {
-    const auto number = integerFromJson(json, -1, kMaxJsonTimestamp, path);
+Result<std::int64_t> readJsonTimestamp(const JsonValue& json, const RecordJsonPath& path) {
+    auto number = readJsonInteger(json, -1, kMaxJsonTimestamp, path);
     const auto* text = json.as<std::string>();
     if (number || text == nullptr || number.error().id != MessageId::JsonWrongType) {
         return number;
@@ -93,37 +136,45 @@ Result<std::int64_t> readJsonTimestamp(const JsonValue& json, const std::string&
     if (const auto time = readTime(*text); time && !time->isOfAnyDay && time->fromMs >= 0) {
         return time->fromMs;
     }
-    return wrongType(path, "an integer or a time such as 2026-12-31T08:00:00Z", json);
+    return wrongType(path.text(), "an integer or a time such as 2026-12-31T08:00:00Z", json);
 }
 
-Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, const std::string& path,
+Result<void> readJsonRecordMember(const JsonMember& member, RecordJsonForm form, const RecordJsonPath& path,
+                                  bool isLine, NewRecord& record) {
+    const std::string_view name = member.name;
+    const bool isFetched = form == RecordJsonForm::Fetched;
+    if (name == "key" || name == "value") {
+        return readJsonBytes(member.value, form, path.member(name), name == "key" ? record.key : record.value);
+    }
+    if (name == "headers") {
+        return readJsonHeaders(member.value, form, path.member(name), record.headers);
+    }
+    if (name == "timestamp" && !member.value.isNull()) {
+        return readJsonTimestamp(member.value, path.member(name)).map([&](auto ms) { record.timestampMs = ms; });
+    }
+    if (isFetched && (name == "masked" || name == "notRead")) {
+        return invalidMember(path.text(), member,
+                             "allowed: the record's own bytes are missing; fetch prints secrets only with --unmask");
+    }
+    if (name == "timestamp" || (isLine && name == "partition") || (isLine && isFetched && name == "transaction") ||
+        (isFetched && std::ranges::find(kFetchOnlyMembers, name) != kFetchOnlyMembers.end())) {
+        return {};
+    }
+    return invalidMember(path.text(), member, "key, value, headers or timestamp");
+}
+
+Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, const RecordJsonPath& path,
                                  bool isLine = false) {
     const auto* members = json.as<JsonValue::Object>();
     if (members == nullptr) {
-        return wrongType(path, "an object with a key, a value and headers", json);
+        return wrongType(path.text(), "an object with a key, a value and headers", json);
     }
     NewRecord record;
     for (const JsonMember& member : *members) {
-        const std::string at = path + '.' + member.name;
-        const bool isFetched = form == RecordJsonForm::Fetched;
-        Result<void> read;
-        if (&*std::ranges::find(*members, member.name, &JsonMember::name) != &member) {
-            read = invalidMember(path, member, "allowed twice");
-        } else if (member.name == "key" || member.name == "value") {
-            read = readJsonBytes(member.value, form, at, member.name == "key" ? record.key : record.value);
-        } else if (member.name == "headers") {
-            read = readJsonHeaders(member.value, form, at, record.headers);
-        } else if (member.name == "timestamp" && !member.value.isNull()) {
-            read = readJsonTimestamp(member.value, at).map([&](auto ms) { record.timestampMs = ms; });
-        } else if (isFetched && (member.name == "masked" || member.name == "notRead")) {
-            read = invalidMember(
-                path, member, "allowed: the record's own bytes are missing; fetch prints secrets only with --unmask");
-        } else if (member.name != "timestamp" && !(isLine && member.name == "partition") &&
-                   !(isLine && isFetched && member.name == "transaction") &&
-                   !(isFetched && std::ranges::count(kFetchOnlyMembers, member.name) > 0)) {
-            read = invalidMember(path, member, "key, value, headers or timestamp");
+        if (std::ranges::find(members->data(), &member, memberNameOf(member), memberNameOf) != &member) {
+            return invalidMember(path.text(), member, "allowed twice");
         }
-        if (!read) {
+        if (auto read = readJsonRecordMember(member, form, path, isLine, record); !read) {
             return tl::unexpected(std::move(read.error()));
         }
     }
@@ -138,7 +189,7 @@ Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& 
     std::vector<NewRecord> records;
     for (const JsonValue& element : *json.as<JsonValue::Array>()) {
         const std::string at = fmt::format("{}[{}]", path, records.size());
-        auto record = readJsonRecord(element, RecordJsonForm::Written, at);
+        auto record = readJsonRecord(element, RecordJsonForm::Written, {at});
         if (!record) {
             return tl::unexpected(std::move(record.error()));
         }
@@ -258,7 +309,7 @@ Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path,
     }
     std::optional<ByteBuffer> decoded;
     auto batch = isList ? batchOfJsonRecords(inner, path + ".batch", defaultTime, *compression)
-                        : readJsonBytes(inner, RecordJsonForm::Fetched, path + ".batch", decoded).map([&] {
+                        : readJsonBytes(inner, RecordJsonForm::Fetched, {path + ".batch"}, decoded).map([&] {
                               return decoded.value_or(ByteBuffer());
                           });
     if (BatchEntry entry; batch && (!BatchIterator(*batch).next(entry) || entry.kind != EntryKind::Batch ||
@@ -287,7 +338,7 @@ const JsonValue* memberOfLine(const JsonValue& json, std::string_view name) {
     if (members == nullptr) {
         return nullptr;
     }
-    const auto found = std::ranges::find(*members, name, &JsonMember::name);
+    const auto found = std::ranges::find(*members, name, memberNameOf);
     return found != members->end() ? &found->value : nullptr;
 }
 
@@ -309,18 +360,20 @@ Result<RecordLineKind> kindOfFetchedLine(const JsonValue& json) {
     return wrongType("record.transaction", "committed, aborted or pending", *transaction);
 }
 
-Result<RecordLine> readRecordLine(const JsonValue& json, RecordJsonForm form) {
+}  // namespace
+
+Result<RecordLine> recordLineFromJson(const JsonValue& json, RecordJsonForm form) {
     const auto kind = form == RecordJsonForm::Fetched ? kindOfFetchedLine(json) : RecordLineKind::Record;
     if (kind != RecordLineKind::Record) {
         return kind.map([](RecordLineKind other) { return RecordLine{.record = {}, .kind = other}; });
     }
-    auto record = readJsonRecord(json, form, "record", true);
+    auto record = readJsonRecord(json, form, kLinePath, true);
     if (!record) {
         return tl::unexpected(std::move(record.error()));
     }
     RecordLine line{std::move(*record)};
     if (const JsonValue* found = memberOfLine(json, "partition")) {
-        if (const auto partition = integerFromJson(*found, 0, INT32_MAX, "record.partition")) {
+        if (const auto partition = readJsonInteger(*found, 0, INT32_MAX, kLinePath.member("partition"))) {
             line.partition = static_cast<std::int32_t>(*partition);
         } else if (form == RecordJsonForm::Written) {
             return tl::unexpected(partition.error());
@@ -332,13 +385,11 @@ Result<RecordLine> readRecordLine(const JsonValue& json, RecordJsonForm form) {
     const JsonValue* time = memberOfLine(json, "timestamp");
     line.isTimeUnitAssumed = time != nullptr && integerFromJson(*time, -1, kMaxJsonTimestamp, {}).has_value();
     if (form == RecordJsonForm::Fetched) {
-        const auto written = readJsonRecord(json, RecordJsonForm::Written, "record", true);
+        const auto written = readJsonRecord(json, RecordJsonForm::Written, kLinePath, true);
         line.isBase64Assumed = !written || !haveSameBytes(*written, line.record);
     }
     return line;
 }
-
-}  // namespace
 
 Result<DraftWithRemarks> bodyFromJson(std::shared_ptr<const MessageSpec> spec, std::string_view json,
                                       const Limits& limits) {
@@ -352,7 +403,7 @@ Result<ByteBuffer> editableRecordsFromJson(const JsonValue& json, const std::str
 }
 
 Result<RecordLine> recordLineFromJson(std::string_view json, RecordJsonForm form, const Limits& limits) {
-    return parseJson(json, limits).and_then([form](const JsonValue& value) { return readRecordLine(value, form); });
+    return parseJson(json, limits).and_then([form](const JsonValue& value) { return recordLineFromJson(value, form); });
 }
 
 }  // namespace brokerscope

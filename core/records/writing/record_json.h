@@ -2,6 +2,7 @@
 
 #include "core/records/writing/new_record.h"
 #include "core/value/json_reader.h"
+#include "core/value/json_reader_document.h"
 
 namespace brokerscope {
 
@@ -38,5 +39,6 @@ struct RecordLine {
 // One record of either form, which may name its "partition". Errors: as draftFromJson(); InvalidValue for a record that
 // was masked or not read whole.
 Result<RecordLine> recordLineFromJson(std::string_view json, RecordJsonForm form, const Limits& limits = {});
+Result<RecordLine> recordLineFromJson(const JsonValue& json, RecordJsonForm form);
 
 }  // namespace brokerscope
