@@ -8,7 +8,7 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kUsualChunkBytes = 4096;
+constexpr std::size_t kUsualChunkBytes = 8192;
 
 struct DecodedChunk {
     std::shared_ptr<ValueTree> tree;

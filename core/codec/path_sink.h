@@ -18,11 +18,11 @@ public:
         if (isNamed) {
             m_path.push(field);
         }
-        m_isNamed.push_back(isNamed);
+        m_isNamed.push_back(isNamed ? 1 : 0);
         m_isElement = false;
     }
     void endStruct(std::uint32_t) {
-        if (m_isNamed.back()) {
+        if (m_isNamed.back() != 0) {
             m_path.pop();
         }
         m_isNamed.pop_back();
@@ -56,7 +56,7 @@ protected:
 
 private:
     WalkPath m_path{std::string_view()};
-    std::vector<bool> m_isNamed;           // for each open structure: it has a step of its own
+    std::vector<std::uint8_t> m_isNamed;   // for each open structure: it has a step of its own
     std::vector<std::int64_t> m_elements;  // for each open array: the one that was begun last
     bool m_isElement = false;              // what comes next is an element
 };

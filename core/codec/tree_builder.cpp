@@ -1,5 +1,7 @@
 #include "core/codec/tree_builder.h"
 
+#include "core/base/always_inline.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -13,12 +15,17 @@ TreeBuilder::TreeBuilder(const Limits& limits, std::size_t expectedBytes, IsRepe
     m_tree->nodes.reserve(std::min<std::size_t>(expectedBytes / 6 + 16, 4096));
 }
 
-Node* TreeBuilder::add(NodeKind kind, const FieldLayout* field, std::uint32_t offset, std::uint8_t prefixSize,
-                       std::uint32_t end) {
+BROKERSCOPE_ALWAYS_INLINE Node* TreeBuilder::add(NodeKind kind, const FieldLayout* field, std::uint32_t offset,
+                                                 std::uint8_t prefixSize, std::uint32_t end) {
     if (m_muted > 0) {
         m_isElementSaid = true;
         return nullptr;
     }
+    return store(kind, field, offset, prefixSize, end);
+}
+
+Node* TreeBuilder::store(NodeKind kind, const FieldLayout* field, std::uint32_t offset, std::uint8_t prefixSize,
+                         std::uint32_t end) {
     std::vector<Node>& nodes = m_tree->nodes;
     Node& node = nodes.emplace_back();
     node.field = field;
@@ -36,14 +43,15 @@ Node* TreeBuilder::add(NodeKind kind, const FieldLayout* field, std::uint32_t of
     return &node;
 }
 
-Node* TreeBuilder::open(NodeKind kind, const FieldLayout* field, std::uint32_t offset, std::uint8_t prefixSize) {
+BROKERSCOPE_ALWAYS_INLINE Node* TreeBuilder::open(NodeKind kind, const FieldLayout* field, std::uint32_t offset,
+                                                  std::uint8_t prefixSize) {
     if (m_muted > 0) {
         ++m_muted;
         m_isElementSaid = true;
         return nullptr;
     }
     m_open.push_back(static_cast<std::uint32_t>(m_tree->nodes.size()));
-    return add(kind, field, offset, prefixSize, offset);
+    return store(kind, field, offset, prefixSize, offset);
 }
 
 void TreeBuilder::close(std::uint32_t end) {

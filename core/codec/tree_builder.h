@@ -78,6 +78,8 @@ public:
 private:
     Node* add(NodeKind kind, const FieldLayout* field, std::uint32_t offset, std::uint8_t prefixSize,
               std::uint32_t end);
+    Node* store(NodeKind kind, const FieldLayout* field, std::uint32_t offset, std::uint8_t prefixSize,
+                std::uint32_t end);
     Node* open(NodeKind kind, const FieldLayout* field, std::uint32_t offset, std::uint8_t prefixSize);
     void close(std::uint32_t end);
     bool isInSparse() const;

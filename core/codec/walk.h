@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/always_inline.h"
 #include "core/base/diagnostic.h"
 #include "core/base/limits.h"
 #include "core/base/strings/utf8.h"
@@ -41,6 +42,7 @@ private:
     };
 
     void readField(const FieldLayout& field);
+    bool readPlainInteger(const FieldLayout& field);
     void readValue(const FieldLayout& field);
     void readFixed(const FieldLayout& field, std::uint32_t size);
     void readZigzag(const FieldLayout& field);
@@ -51,13 +53,16 @@ private:
     void readNumbers(const FieldLayout& field, std::uint32_t start, const Prefix& prefix, std::uint32_t size);
     void readNullableStruct(const FieldLayout& field);
     void readTags(const StructLayout& layout);
+    void readTagList(const StructLayout& layout, std::uint32_t start, std::uint32_t count);
     bool readTag(const StructLayout& layout, std::int64_t& previous);
     void readTagContent(const StructLayout& layout, std::uint32_t tag, std::uint32_t start, std::uint32_t end);
     void readElement(const FieldLayout& field);
 
     Prefix readPrefix(const FieldLayout& field, std::uint32_t classicSize, bool isCount);
+    Prefix readClassicPrefix(std::uint32_t classicSize, bool isCount);
     Prefix readExtendedPrefix(const FieldLayout& field, bool isCount);
     bool readVarint(std::uint32_t& value, std::uint8_t& size);
+    bool readLongVarint(std::uint32_t& value, std::uint8_t& size);
     bool readSigned(std::int64_t& value, std::uint8_t& size, bool isLong);
     void checkText(const FieldLayout& field, std::uint32_t offset, std::uint32_t size);
     void remark(Severity severity, MessageId id, std::vector<std::string> arguments, std::uint32_t offset,

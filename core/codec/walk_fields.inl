@@ -18,10 +18,15 @@ void Walk<Sink>::readStruct(const StructLayout& layout, const FieldLayout* field
         fail(MessageId::LimitExceeded, {"depth", std::to_string(m_path.depth() / 2), std::to_string(m_limits.depth)},
              m_reader.at());
     }
-    for (std::size_t i = 0; i < layout.fields.size() && !m_failed; ++i) {
-        readField(layout.fields[i]);
-        if (layout.fields[i].spec->sizesRest && !m_failed) {
-            readSizedRest(layout, i + 1);
+    for (const FieldLayout& own : layout.fields) {
+        if (m_failed) {
+            break;
+        }
+        if (!readPlainInteger(own)) {
+            readField(own);
+        }
+        if (own.spec->sizesRest && !m_failed) {
+            readSizedRest(layout, static_cast<std::size_t>(&own - layout.fields.data()) + 1);
             break;
         }
     }
@@ -38,10 +43,42 @@ void Walk<Sink>::readField(const FieldLayout& field) {
     m_path.pop();
 }
 
+// Most fields are integers that cannot get a diagnostic, and so need no path. False: nothing was read.
+template <class Sink>
+BROKERSCOPE_ALWAYS_INLINE bool Walk<Sink>::readPlainInteger(const FieldLayout& field) {
+    if (field.isArray || field.encoding != FieldEncoding::Ordinary || m_reader.left() < sizeof(std::int64_t)) {
+        return false;
+    }
+    const std::uint8_t* bytes = m_reader.data();
+    const auto word = [](const std::uint8_t* at) {
+        return std::uint32_t{at[0]} << 24U | std::uint32_t{at[1]} << 16U | std::uint32_t{at[2]} << 8U | at[3];
+    };
+    std::uint32_t size = 1;
+    if (field.type == FieldType::Int32) {
+        size = sizeof(std::int32_t);
+        m_lastInteger = static_cast<std::int32_t>(word(bytes));
+    } else if (field.type == FieldType::Int16) {
+        size = sizeof(std::int16_t);
+        m_lastInteger = static_cast<std::int16_t>(word(bytes) >> 16U);
+    } else if (field.type == FieldType::Int64) {
+        size = sizeof(std::int64_t);
+        m_lastInteger = static_cast<std::int64_t>(std::uint64_t{word(bytes)} << 32U | word(bytes + 4));
+    } else if (field.type == FieldType::Int8 || (field.type == FieldType::Bool && *bytes <= 1)) {
+        m_lastInteger = static_cast<std::int8_t>(*bytes);
+    } else {
+        return false;
+    }
+    m_sink.scalar(&field, m_reader.at(), size, m_lastInteger);
+    m_reader.skip(size);
+    return true;
+}
+
 template <class Sink>
 void Walk<Sink>::readValue(const FieldLayout& field) {
     if (field.isArray) {
         readArray(field);
+    } else if (field.type == FieldType::String) {
+        readBlob(field, field.nullable);
     } else if (const std::uint32_t size = fixedSize(field.type); size != 0) {
         if (field.encoding == FieldEncoding::Ordinary) {
             readFixed(field, size);
@@ -198,7 +235,7 @@ void Walk<Sink>::readArray(const FieldLayout& field) {
         m_sink.endArray(m_reader.at());
         return;
     }
-    if (const std::uint32_t size = fixedSize(field.type); size != 0) {
+    if (const std::uint32_t size = field.structure != nullptr ? 0 : fixedSize(field.type); size != 0) {
         readNumbers(field, start, prefix, size);
         return;
     }
@@ -210,8 +247,8 @@ void Walk<Sink>::readArray(const FieldLayout& field) {
 template <class Sink>
 void Walk<Sink>::readNumbers(const FieldLayout& field, std::uint32_t start, const Prefix& prefix, std::uint32_t size) {
     const std::uint64_t wanted = static_cast<std::uint64_t>(prefix.length) * size;
-    const std::uint32_t whole = m_reader.left() / size * size;
-    const std::uint32_t taken = static_cast<std::uint32_t>(std::min<std::uint64_t>(wanted, whole));
+    const std::uint32_t left = m_reader.left();
+    const std::uint32_t taken = wanted <= left ? static_cast<std::uint32_t>(wanted) : left / size * size;
     m_reader.skip(taken);
     m_sink.numberArray(&field, start, prefix.size, prefix.length, m_reader.at());
     if (taken < wanted) {

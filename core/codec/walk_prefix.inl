@@ -12,7 +12,18 @@ void Walk<Sink>::remark(Severity severity, MessageId id, std::vector<std::string
 }
 
 template <class Sink>
-bool Walk<Sink>::readVarint(std::uint32_t& value, std::uint8_t& size) {
+BROKERSCOPE_ALWAYS_INLINE bool Walk<Sink>::readVarint(std::uint32_t& value, std::uint8_t& size) {
+    if (m_reader.left() == 0 || *m_reader.data() >= 0x80) {
+        return readLongVarint(value, size);
+    }
+    value = *m_reader.data();
+    size = 1;
+    m_reader.skip(1);
+    return true;
+}
+
+template <class Sink>
+bool Walk<Sink>::readLongVarint(std::uint32_t& value, std::uint8_t& size) {
     const Varint varint = m_reader.peekVarint();
     const std::uint32_t at = m_reader.at();
     value = varint.value;
@@ -96,18 +107,24 @@ typename Walk<Sink>::Prefix Walk<Sink>::readExtendedPrefix(const FieldLayout& fi
 }
 
 template <class Sink>
-typename Walk<Sink>::Prefix Walk<Sink>::readPrefix(const FieldLayout& field, std::uint32_t classicSize, bool isCount) {
+BROKERSCOPE_ALWAYS_INLINE typename Walk<Sink>::Prefix Walk<Sink>::readPrefix(const FieldLayout& field,
+                                                                             std::uint32_t classicSize, bool isCount) {
     if (field.encoding != FieldEncoding::Ordinary) {
         return readExtendedPrefix(field, isCount);
     }
+    if (!field.compact) {
+        return readClassicPrefix(classicSize, isCount);
+    }
+    std::uint32_t value = 0;
+    std::uint8_t size = 0;
+    const bool isRead = readVarint(value, size);
+    return {static_cast<std::int64_t>(value) - 1, size, isRead};
+}
+
+template <class Sink>
+typename Walk<Sink>::Prefix Walk<Sink>::readClassicPrefix(std::uint32_t classicSize, bool isCount) {
     Prefix prefix;
     const std::uint32_t at = m_reader.at();
-    if (field.compact) {
-        std::uint32_t value = 0;
-        prefix.good = readVarint(value, prefix.size);
-        prefix.length = static_cast<std::int64_t>(value) - 1;
-        return prefix;
-    }
     if (m_reader.left() < classicSize) {
         fail(MessageId::TruncatedValue, {std::to_string(classicSize), std::to_string(m_reader.left())}, at,
              m_reader.left());

@@ -8,7 +8,7 @@
 namespace brokerscope {
 
 template <class Sink>
-void Walk<Sink>::readTags(const StructLayout& layout) {
+BROKERSCOPE_ALWAYS_INLINE void Walk<Sink>::readTags(const StructLayout& layout) {
     const std::uint32_t start = m_reader.at();
     std::uint32_t count = 0;
     std::uint8_t countSize = 0;
@@ -16,9 +16,19 @@ void Walk<Sink>::readTags(const StructLayout& layout) {
         return;
     }
     m_sink.beginTags(start, countSize);
+    if (count > 0) {
+        readTagList(layout, start, count);
+    }
+    m_sink.endTags(m_reader.at());
+}
+
+// `start` is that of the count, which has been read.
+template <class Sink>
+void Walk<Sink>::readTagList(const StructLayout& layout, std::uint32_t start, std::uint32_t count) {
     // A tag takes two bytes at least.
     if (count > m_reader.left() / 2) {
-        fail(MessageId::TagCountBeyondEnd, {std::to_string(count), std::to_string(m_reader.left())}, start, countSize);
+        fail(MessageId::TagCountBeyondEnd, {std::to_string(count), std::to_string(m_reader.left())}, start,
+             m_reader.at() - start);
     }
     std::int64_t previous = -1;
     for (std::uint32_t i = 0; i < count && !m_failed; ++i) {
@@ -31,7 +41,6 @@ void Walk<Sink>::readTags(const StructLayout& layout) {
             break;
         }
     }
-    m_sink.endTags(m_reader.at());
 }
 
 template <class Sink>

@@ -1,12 +1,7 @@
 #include "core/records/plain_record.h"
 
+#include "core/base/always_inline.h"
 #include "core/base/strings/utf8.h"
-
-#ifdef _MSC_VER
-#define BROKERSCOPE_ALWAYS_INLINE __forceinline
-#else
-#define BROKERSCOPE_ALWAYS_INLINE [[gnu::always_inline]]
-#endif
 
 namespace brokerscope {
 namespace {
