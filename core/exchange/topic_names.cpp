@@ -1,101 +1,32 @@
 #include "core/exchange/topic_names.h"
 
-#include "core/schema/overlays/field_meaning.h"
+#include "core/codec/walk.h"
+#include "core/exchange/topic_name_sink.h"
 
 #include <algorithm>
-#include <unordered_map>
-#include <utility>
+#include <bit>
+#include <random>
 
 namespace brokerscope {
 namespace {
 
-// The two fields of a structure, by their place in it; null where it lacks one of them.
-struct NamedTopic {
-    const FieldLayout* name = nullptr;
-    const FieldLayout* id = nullptr;
-
-    bool isWhole() const { return name != nullptr && id != nullptr; }
-};
-
-NamedTopic namedTopicOf(const StructLayout& structure) {
-    NamedTopic topic;
-    for (const auto* fields : {&structure.fields, &structure.tagged}) {
-        for (const FieldLayout& field : *fields) {
-            const FieldMeaning* meaning = field.spec->meaning;
-            if (meaning == nullptr || field.isArray) {
-                continue;
-            }
-            if (field.type == FieldType::String && meaning->entity == "topicName") {
-                topic.name = &field;
-            } else if (field.type == FieldType::Uuid && meaning->entity == "topicId") {
-                topic.id = &field;
-            }
-        }
+// Multiply-shift with random factors, so that a peer cannot choose ids that collide.
+std::size_t hashOfTopicId(const Uuid& id) {
+    using Words = std::array<std::uint32_t, 4>;
+    static const auto kFactors = [] {
+        std::random_device device;
+        std::array<std::uint64_t, Words().size()> factors{};
+        std::ranges::generate(factors, [&device] { return std::uniform_int_distribution<std::uint64_t>()(device); });
+        return factors;
+    }();
+    const auto words = std::bit_cast<Words>(id.bytes);
+    std::uint64_t sum = 0;
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        sum += kFactors[i] * words[i];
     }
-    return topic;
+    // Mixed again, since ids that count up could otherwise fill long runs of slots.
+    return static_cast<std::size_t>((sum ^ sum >> 32U) * (kFactors[0] | 1U) >> 32U);
 }
-
-class TopicWalk {
-public:
-    void visit(const NodeRef& node, const StructLayout& structure) {
-        if (!mayHold(structure)) {
-            return;
-        }
-        if (const NamedTopic topic = namedTopicOf(structure); topic.isWhole()) {
-            note(node, topic);
-        }
-        for (const auto* fields : {&structure.fields, &structure.tagged}) {
-            for (const FieldLayout& field : *fields) {
-                if (field.structure != nullptr && mayHold(*field.structure)) {
-                    descend(node, field);
-                }
-            }
-        }
-    }
-
-    // Answers are mostly arrays without names: those are passed over.
-    bool mayHold(const StructLayout& structure) {
-        const auto [known, isNew] = m_mayHold.try_emplace(&structure, false);
-        if (!isNew) {
-            return known->second;
-        }
-        bool may = namedTopicOf(structure).isWhole();
-        for (const auto* fields : {&structure.fields, &structure.tagged}) {
-            for (const FieldLayout& field : *fields) {
-                may = may || (field.structure != nullptr && mayHold(*field.structure));
-            }
-        }
-        return m_mayHold[&structure] = may;
-    }
-
-    std::vector<std::pair<Uuid, std::string>> found;
-
-private:
-    void descend(const NodeRef& node, const FieldLayout& field) {
-        const auto child = node.findField(field.spec->jsonName);
-        if (!child || child->isNull() || child->isUnread()) {
-            return;
-        }
-        if (!field.isArray) {
-            visit(*child, *field.structure);
-            return;
-        }
-        const std::size_t count = child->childCount();
-        for (std::size_t i = 0; i < count && found.size() < TopicNames::kMost; ++i) {
-            visit(child->child(i), *field.structure);
-        }
-    }
-
-    void note(const NodeRef& node, const NamedTopic& topic) {
-        const auto name = node.findField(topic.name->spec->jsonName);
-        const auto id = node.findField(topic.id->spec->jsonName);
-        if (name && id && !name->isNull() && !name->isUnread() && id->content().size() == sizeof(Uuid::bytes)) {
-            found.emplace_back(Uuid::fromBytes(id->content()), name->text());
-        }
-    }
-
-    std::unordered_map<const StructLayout*, bool> m_mayHold;
-};
 
 }  // namespace
 
@@ -103,15 +34,15 @@ void TopicNames::learn(const NodeRef& answerBody) {
     if (!answerBody.isValid() || answerBody.tree().layouts.empty()) {
         return;
     }
-    TopicWalk walk;
-    walk.visit(answerBody, *answerBody.tree().layouts.back()->root);
-    for (const auto& [id, name] : walk.found) {
-        learn(id, name);
+    const ValueTree& tree = answerBody.tree();
+    TopicNameSink<NullSink> sink(*tree.bytes, *this);
+    sink.beginMessage(tree.layouts.back(), false);
+    if (sink.mayLearn()) {
+        const auto start = static_cast<std::uint32_t>(answerBody.span().offset);
+        const Limits limits;
+        Walk<decltype(sink)>(ByteReader(*tree.bytes, start), sink, limits, {})
+            .readStruct(*tree.layouts.back()->root, nullptr, start, 0);
     }
-}
-
-bool TopicNames::mayTell(const MessageLayout& layout) {
-    return TopicWalk().mayHold(*layout.root);
 }
 
 void TopicNames::learn(const Uuid& id, std::string_view name) {
@@ -119,27 +50,61 @@ void TopicNames::learn(const Uuid& id, std::string_view name) {
         return;
     }
     const std::lock_guard lock(m_mutex);
-    if (m_names.size() >= kMost || !m_names.try_emplace(id, name).second) {
+    if (m_topics.size() >= kMost) {
         return;
     }
-    m_ids[std::string(name)].push_back(id);
+    if (2 * m_topics.size() >= m_slots.size()) {
+        growSlots();
+    }
+    if (std::uint32_t& slot = m_slots[slotOf(id)]; slot == 0) {
+        m_topics.push_back({id, m_text.size(), name.size()});
+        m_text += name;
+        slot = static_cast<std::uint32_t>(m_topics.size());
+    }
+}
+
+void TopicNames::growSlots() {
+    constexpr std::size_t kFirstSlots = 16;
+    constexpr std::size_t kGrowth = 4;
+    m_slots.assign(std::max(kFirstSlots, kGrowth * m_slots.size()), 0);
+    for (std::uint32_t position = 0; position < m_topics.size(); ++position) {
+        m_slots[slotOf(m_topics[position].id)] = position + 1;
+    }
+}
+
+std::size_t TopicNames::slotOf(const Uuid& id) const {
+    const std::size_t mask = m_slots.size() - 1;
+    std::size_t slot = hashOfTopicId(id) & mask;
+    while (m_slots[slot] != 0 && m_topics[m_slots[slot] - 1].id != id) {
+        slot = (slot + 1) & mask;
+    }
+    return slot;
+}
+
+std::string_view TopicNames::nameOf(const Topic& topic) const {
+    return std::string_view(m_text).substr(topic.nameOffset, topic.nameSize);
 }
 
 std::optional<std::string> TopicNames::name(const Uuid& id) const {
     const std::lock_guard lock(m_mutex);
-    const auto found = m_names.find(id);
-    return found == m_names.end() ? std::nullopt : std::optional(found->second);
+    const std::uint32_t position = m_slots.empty() ? 0 : m_slots[slotOf(id)];
+    return position == 0 ? std::nullopt : std::optional<std::string>(nameOf(m_topics[position - 1]));
 }
 
 std::vector<Uuid> TopicNames::ids(std::string_view name) const {
     const std::lock_guard lock(m_mutex);
-    const auto found = m_ids.find(name);
-    return found == m_ids.end() ? std::vector<Uuid>() : found->second;
+    std::vector<Uuid> found;
+    for (const Topic& topic : m_topics) {
+        if (nameOf(topic) == name) {
+            found.push_back(topic.id);
+        }
+    }
+    return found;
 }
 
 std::size_t TopicNames::size() const {
     const std::lock_guard lock(m_mutex);
-    return m_names.size();
+    return m_topics.size();
 }
 
 }  // namespace brokerscope

@@ -4,7 +4,6 @@
 #include "core/value/node_ref.h"
 
 #include <cstddef>
-#include <map>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -25,8 +24,6 @@ public:
     // call them): those of Metadata, CreateTopics, DescribeTopicPartitions and any other. Null names and zero ids say
     // nothing.
     void learn(const NodeRef& answerBody);
-    // Whether a message has such a structure at all.
-    static bool mayTell(const MessageLayout& layout);
     void learn(const Uuid& id, std::string_view name);
 
     // Nothing: not told.
@@ -36,9 +33,21 @@ public:
     std::size_t size() const;
 
 private:
+    struct Topic {
+        Uuid id;
+        std::size_t nameOffset = 0;  // in m_text
+        std::size_t nameSize = 0;
+    };
+
+    std::string_view nameOf(const Topic& topic) const;
+    std::size_t slotOf(const Uuid& id) const;  // its own, or the free one where it belongs
+    void growSlots();
+
+    // A history learns the names of each stored response anew, so a name must not cost an allocation.
     mutable std::mutex m_mutex;
-    std::map<Uuid, std::string> m_names;
-    std::map<std::string, std::vector<Uuid>, std::less<>> m_ids;
+    std::vector<Topic> m_topics;  // in the order in which they were learned
+    std::string m_text;
+    std::vector<std::uint32_t> m_slots;  // an open hash table of positions in m_topics, from 1; 0: free
 };
 
 }  // namespace brokerscope

@@ -1,11 +1,11 @@
 #include "core/exchange/connection/exchange_summarizer.h"
 
-#include "core/codec/decoder.h"
 #include "core/codec/frame_walk.h"
 #include "core/codec/null_sink.h"
 #include "core/exchange/answer_sink.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/document/batch_checker.h"
+#include "core/exchange/topic_name_sink.h"
 #include "core/schema/definitions/api_keys.h"
 
 #include <algorithm>
@@ -126,7 +126,7 @@ void ExchangeSummarizer::noteClientSoftware(Exchange& exchange) {
 }
 
 void ExchangeSummarizer::answer(Exchange& exchange) {
-    WithRecordSets<AnswerSink> sink;
+    TopicNameSink<WithRecordSets<AnswerSink>> sink(*exchange.response, *m_topicNames);
     exchange.unread =
         FrameWalk<decltype(sink)>(*exchange.response, 0, sink, m_limits)
             .responseFrame(m_registry, exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(0), m_choice);
@@ -143,10 +143,6 @@ void ExchangeSummarizer::answer(Exchange& exchange) {
     exchange.throttleMs = sink.throttleMs;
     if (sink.fallback) {
         exchange.notes.push_back({Severity::Note, sink.fallback->id, sink.fallback->arguments, {}, {}});
-    }
-    if (sink.body != nullptr && TopicNames::mayTell(*sink.body)) {
-        m_topicNames->learn(bodyOf(decodeResponseFrame(m_registry, *exchange.apiKey, exchange.apiVersion.value_or(0),
-                                                       exchange.response, m_choice, m_limits)));
     }
     followFetch(exchange);
 }

@@ -64,6 +64,25 @@ TEST(TopicNames, C081_TwoIdsOfOneNameAreARecreatedTopic) {
     EXPECT_TRUE(names.ids("other").empty());
 }
 
+TEST(TopicNames, HasEachOfManyNames) {
+    constexpr std::size_t kCount = 3000;
+    const auto idOf = [](std::size_t number) {
+        Uuid id = kOrders;
+        id.bytes[3] = static_cast<std::uint8_t>(number);
+        id.bytes[15] = static_cast<std::uint8_t>(number >> 8U);
+        return id;
+    };
+    TopicNames names;
+    for (std::size_t number = 0; number < 2 * kCount; ++number) {
+        names.learn(idOf(number % kCount), std::to_string(number));
+    }
+    EXPECT_EQ(names.size(), kCount);
+    for (std::size_t number = 0; number < kCount; ++number) {
+        ASSERT_EQ(names.name(idOf(number)), std::to_string(number));
+    }
+    EXPECT_EQ(names.name(idOf(kCount)), std::nullopt);
+}
+
 // Told on one connection, used on another; also for what was seen before.
 TEST(TopicNames, C081_ExchangesOfferTheNamesOfTheCluster) {
     ConnectionFacts facts;
