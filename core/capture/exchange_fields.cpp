@@ -7,6 +7,7 @@
 #include "core/exchange/summary/message_entities.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/schema/definitions/api_keys.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "core/value/filter/path_values.h"
 
 #include <algorithm>
@@ -158,9 +159,23 @@ FetchPositions sessionPartitions(const Exchange& exchange) {
     return session != nullptr && session->kind == FetchKind::Incremental ? session->positions() : FetchPositions();
 }
 
+bool hasGroupField(const MessageLayout& layout) {
+    const auto isGroup = [](const FieldLayout& field) {
+        const FieldMeaning* meaning = field.spec->meaning;
+        return field.spec->entityType == "groupId" || (meaning != nullptr && meaning->entity == "groupId");
+    };
+    return std::ranges::any_of(layout.structs, [&isGroup](const auto& structure) {
+        return std::ranges::any_of(structure->fields, isGroup) || std::ranges::any_of(structure->tagged, isGroup);
+    });
+}
+
 std::vector<std::string> requestedGroups(const Exchange& exchange, const NodeRef& body) {
-    if (exchange.apiKey != api_key::kFindCoordinator || !body.isValid()) {
-        return messageEntities(body, {}).groups;
+    if (!body.isValid()) {
+        return {};
+    }
+    if (exchange.apiKey != api_key::kFindCoordinator) {
+        return hasGroupField(*body.tree().layouts.back()) ? messageEntities(body, {}).groups
+                                                          : std::vector<std::string>();
     }
     std::vector<std::string> keys;
     std::ranges::transform(elementsField(body, "coordinatorKeys"), std::back_inserter(keys), &NodeRef::text);
@@ -221,7 +236,7 @@ void ExchangeFields::visitColumn(std::size_t column, const FieldVisitor& visit) 
         return;
     }
     if (std::string_view(row.name) == "info") {
-        visitText(visit, infoWithCause(m_registry, m_captured.exchange, m_schemas, m_limits).text);
+        visitText(visit, infoWithCause(m_registry, m_captured.exchange, {request(), response()}, m_limits).text);
         return;
     }
     if (row.name == kClientId && isRebuilt(m_captured.exchange)) {

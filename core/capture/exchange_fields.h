@@ -21,8 +21,8 @@ FilterVocabulary exchangeVocabulary(const SchemaRegistry& registry);
 
 // An exchange as a filter asks it. Columns come from the summary, but for `topic` and `clientId`, which walk over the
 // request; a path walks over the message that it is of. Trees are decoded, each message once at most, only for paths
-// that end at a structure or an array, and for `group` and `partition`. An exchange that has no response has no fields
-// of one. Borrows the exchange and the registry. Not thread safe.
+// that end at a structure or an array, and for `info`, `group` and `partition`. An exchange that has no response has no
+// fields of one. Borrows the exchange and the registry. Not thread safe.
 class ExchangeFields : public FieldSource {
 public:
     ExchangeFields(const SchemaRegistry& registry, const CapturedExchange& captured, SchemaChoice schemas,

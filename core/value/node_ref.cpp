@@ -4,6 +4,7 @@
 #include "core/value/node_descriptions.h"
 
 #include <charconv>
+#include <utility>
 
 namespace brokerscope {
 namespace {
@@ -106,7 +107,19 @@ NodeRef NodeRef::sparseElement(const SparseArray& array, std::size_t index) cons
 
 std::optional<NodeRef> NodeRef::findField(std::string_view jsonName) const {
     const std::size_t count = childCount();
+    const std::vector<Node>& nodes = m_tree->nodes;
+    const bool isStored = nodes[m_index].kind != NodeKind::Array;
+    std::uint32_t next = m_index + 1;
     for (std::size_t i = 0; i < count; ++i) {
+        // A NodeRef costs an allocation, so other fields are passed over in the tree.
+        if (isStored) {
+            const std::uint32_t index = std::exchange(next, nodes[next].subtreeEnd);
+            const Node& stored = nodes[index];
+            if (stored.kind == NodeKind::Tags ? next == index + 1
+                                              : stored.field != nullptr && stored.field->spec->jsonName != jsonName) {
+                continue;
+            }
+        }
         NodeRef candidate = child(i);
         const Node found = candidate.node();
         if (found.kind == NodeKind::Tags) {

@@ -144,12 +144,15 @@ Result<RecordedExchange> ExchangeHistory::load(HistoryId id) const {
     if (found == m_entries.end() || found->summary.id != id) {
         return failure(MessageId::Other, {"the exchange is no longer in the history"});
     }
-    auto source = FileByteSource::open(m_path);
-    if (!source) {
-        return tl::unexpected<Error>(source.error());
+    if (!m_reader) {
+        auto reader = FileByteSource::open(m_path).and_then(
+            [this](auto source) { return RecordingReader::open(m_registry, std::move(source), reading()); });
+        if (!reader) {
+            return tl::unexpected<Error>(reader.error());
+        }
+        m_reader.emplace(std::move(*reader));
     }
-    const auto reader = RecordingReader::open(m_registry, std::move(*source), reading());
-    return reader ? reader->at(found->place) : tl::unexpected<Error>(reader.error());
+    return m_reader->at(found->place);
 }
 
 void ExchangeHistory::evict() {
@@ -221,6 +224,7 @@ Result<ExchangeHistory::NewPlaces> ExchangeHistory::writeCopy(const std::deque<H
 // The old file is let go of first: not every system replaces a file that is open.
 Result<void> ExchangeHistory::replaceFile() {
     m_file.reset();
+    m_reader.reset();
     std::error_code code;
     std::filesystem::rename(newPath(), m_path, code);
     auto file = RecordingFile::open(m_path);

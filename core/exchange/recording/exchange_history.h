@@ -105,7 +105,8 @@ private:
     std::uint64_t m_overhead = 0;  // bytes of the file that nothing would be gained by writing anew
     bool m_hasRun = false;         // the head of this run is in the file
     std::optional<Error> m_error;
-    mutable List m_list;  // null: to be made
+    mutable List m_list;                              // null: to be made
+    mutable std::optional<RecordingReader> m_reader;  // of load(); nothing: to be opened
 };
 
 }  // namespace brokerscope

@@ -37,8 +37,10 @@ public:
         const nlohmann::json& all = infoTable().at("apis");
         m_wording = &all.at(all.contains(api) ? api : "*");
         std::string line = errors();
-        std::string subject = fillAll("subject", m_bodies, listUnlessFailed(m_asked.subjects));
-        addInfoPart(subject, ": ", fillAll("parts", m_bodies, {}));
+        std::optional<InfoPaths> paths = collectIfLarge();
+        InfoPaths* collected = paths ? &*paths : nullptr;
+        std::string subject = fillAll("subject", m_bodies, listUnlessFailed(m_asked.subjects), collected);
+        addInfoPart(subject, ": ", fillAll("parts", m_bodies, {}, collected));
         addInfoPart(line, " · ", subject);
         return line;
     }
@@ -47,9 +49,31 @@ private:
     struct Scope {
         NodeRef request;
         NodeRef response;
+
+        InfoRoots roots() const {
+            return [this](std::string_view root) { return root == "request" ? request : response; };
+        }
     };
 
-    using PartitionScopes = std::map<std::pair<std::string, std::int32_t>, Scope>;
+    using PartitionScopes = std::map<std::pair<std::string_view, std::int32_t>, Scope>;
+
+    // Each search for a path would decode the elements of a large array again.
+    std::optional<InfoPaths> collectIfLarge() const {
+        const auto isLarge = [](const NodeRef& body) { return body.isValid() && !body.tree().sparse.empty(); };
+        if (!isLarge(m_bodies.request) && !isLarge(m_bodies.response)) {
+            return std::nullopt;
+        }
+        InfoPaths paths;
+        for (const char* key : {"subject", "parts"}) {
+            if (const auto parts = m_wording->find(key); parts != m_wording->end()) {
+                for (const auto& part : *parts) {
+                    addInfoPaths(paths, part.get_ref<const std::string&>());
+                }
+            }
+        }
+        paths.collect(m_bodies.roots());
+        return paths;
+    }
 
     std::string errorName(std::int16_t code) const {
         const ErrorCodeInfo* info = m_registry.errorCode(code);
@@ -107,15 +131,13 @@ private:
     }
 
     // Appends the parts that the API's wording has under `key`, if any.
-    std::string fillAll(const char* key, const Scope& scope, std::string text) const {
+    std::string fillAll(const char* key, const Scope& scope, std::string text, InfoPaths* collected = nullptr) const {
         const auto parts = m_wording->find(key);
         if (parts == m_wording->end()) {
             return text;
         }
-        const InfoScope values{
-            [&scope](std::string_view root) { return root == "request" ? scope.request : scope.response; },
-            [this](std::string_view name) { return derived(name); },
-            m_bodies.response.isValid() && m_exchange.errors.isEmpty()};
+        const InfoScope values{scope.roots(), [this](std::string_view name) { return derived(name); },
+                               m_bodies.response.isValid() && m_exchange.errors.isEmpty(), collected};
         for (const auto& part : *parts) {
             appendInfoTemplate(text, part.get_ref<const std::string&>(), values);
         }

@@ -1,137 +1,44 @@
 #include "core/exchange/summary/info_template.h"
 
-#include "core/base/saturated.h"
 #include "core/base/strings/text_template.h"
 #include "core/base/strings/utc_time.h"
 #include "core/base/strings/utf8.h"
-#include "core/exchange/brokers/node_values.h"
-#include "core/exchange/summary/message_entities.h"
 #include "core/schema/overlays/field_meaning.h"
 #include "core/schema/overlays/struct_rules.h"
-#include "core/value/overlay_values.h"
 
 #include <algorithm>
 #include <array>
-#include <bit>
-#include <charconv>
 #include <fmt/format.h>
-#include <limits>
 
 namespace brokerscope {
 namespace {
 
-constexpr std::string_view kInfoRelations = "=!<>";
-
-// Empty for a secret, and for what is neither a number nor a string.
-std::string infoText(const NodeRef& node) {
-    if (node.kind() == NodeKind::String) {
-        return isHidden(node) ? std::string() : node.text();
-    }
-    if (node.kind() != NodeKind::Scalar) {
-        return {};
-    }
-    if (node.field() != nullptr && node.field()->type == FieldType::Float64) {
-        return fmt::format("{}", std::bit_cast<double>(node.node().integer));
-    }
-    return std::to_string(node.node().integer);
-}
-
-// The values at a path through arrays. Structures with an error code have none.
-struct InfoValues {
-    // `filter` applies to the structures that `node` is or holds.
-    void collect(const NodeRef& node, std::string_view path, std::string_view filter = {}) {
-        if (!node.isValid() || node.isNull() || node.isUnread()) {
-            return;
-        }
-        if (node.kind() == NodeKind::Array) {
-            isFound = isFound || path.empty();
-            for (std::size_t at = 0; at < node.childCount(); ++at) {
-                collect(node.child(at), path, filter);
-            }
-            return;
-        }
-        if (node.kind() == NodeKind::Struct && (integerField(node, "errorCode", 0) != 0 || !passes(node, filter))) {
-            return;
-        }
-        if (path.empty()) {
-            add(node);
-            return;
-        }
-        const std::string_view step = path.substr(0, path.find('.'));
-        const std::string_view name = step.substr(0, step.find('['));
-        collect(node.findField(name).value_or(NodeRef()), path.substr(std::min(step.size() + 1, path.size())),
-                step.substr(name.size()));
-    }
-
-    // `filter` is empty, or "[FIELD=x]" with any relation.
-    static bool passes(const NodeRef& structure, std::string_view filter) {
-        const std::size_t mark = filter.find_first_of(kInfoRelations);
-        if (mark == std::string_view::npos) {
-            return true;
-        }
-        InfoValues values;
-        values.collect(structure, filter.substr(1, mark - 1));
-        return values.isFound && values.holds(filter[mark], filter.substr(mark + 1, filter.size() - mark - 2));
-    }
-
-    void add(const NodeRef& node) {
-        isFound = true;
-        if (node.kind() == NodeKind::Bytes && node.content().empty()) {
-            return;
-        }
-        count +=
-            node.kind() == NodeKind::Records ? static_cast<std::size_t>(recordSetExtent(node.content()).records) : 1;
-        if (first.size() < kMaxInfoItems) {
-            first.push_back(node);
-        }
-        if (node.kind() == NodeKind::Scalar) {
-            const std::int64_t number = node.node().integer;
-            min = std::min(min, number);
-            max = std::max(max, number);
-            sum = saturatedSum(sum, number);
-        }
-    }
-
-    std::vector<std::string> texts(std::string (*text)(const NodeRef&) = infoText) const {
-        std::vector<std::string> all;
-        std::ranges::transform(first, std::back_inserter(all), text);
-        return all;
-    }
-
-    // An empty `literal` stands for no values.
-    bool holds(char relation, std::string_view literal) const {
-        if (relation == '>' || relation == '<') {
-            std::int64_t limit = 0;
-            std::from_chars(literal.data(), literal.data() + literal.size(), limit);
-            return relation == '>' ? max > limit : min < limit;
-        }
-        const bool isEqual = literal.empty() ? count == 0 : first.size() == 1 && infoText(first.front()) == literal;
-        return isEqual == (relation == '=');
-    }
-
-    bool holds(char relation, const InfoValues& other) const {
-        if (relation == '>' || relation == '<') {
-            return other.hasNumbers() && (relation == '>' ? max > other.max : min < other.min);
-        }
-        return (!first.empty() && texts() == other.texts()) == (relation == '=');
-    }
-
-    bool hasNumbers() const { return min <= max; }
-
-    std::vector<NodeRef> first;  // up to kMaxInfoItems
-    std::size_t count = 0;
-    std::int64_t min = std::numeric_limits<std::int64_t>::max();
-    std::int64_t max = std::numeric_limits<std::int64_t>::min();
-    std::int64_t sum = 0;
-    bool isFound = false;
-};
-
 InfoValues infoValuesAt(std::string_view path, const InfoScope& scope) {
-    const std::string_view root = path.substr(0, path.find('.'));
-    InfoValues values;
-    values.collect(scope.root(root), path.substr(std::min(root.size() + 1, path.size())));
-    return values;
+    if (scope.collected != nullptr) {
+        return scope.collected->at(path);
+    }
+    InfoPaths paths;
+    paths.add(path);
+    paths.collect(scope.root);
+    return paths.at(path);
 }
+
+// The parts of a placeholder that names values.
+struct InfoPlaceholder {
+    explicit InfoPlaceholder(std::string_view name) {
+        const std::size_t lastFilter = name.rfind(']');
+        path = name.substr(0, name.find_first_of("|:=!<>", lastFilter == std::string_view::npos ? 0 : lastFilter));
+        rest = name.substr(path.size());
+    }
+
+    static bool hasPath(std::string_view name) { return name.find_first_of(".=!") != std::string_view::npos; }
+    bool isCondition() const { return rest.find_first_of(kInfoRelations) == 0; }
+    std::string_view operand() const { return rest.substr(1); }  // of a condition
+    bool comparesPaths() const { return isCondition() && rest.find('.') != std::string_view::npos; }
+
+    std::string_view path;
+    std::string_view rest;
+};
 
 std::string infoEnumName(const NodeRef& node) {
     const FieldMeaning* meaning = node.field() != nullptr ? node.field()->spec->meaning : nullptr;
@@ -219,18 +126,16 @@ std::optional<std::string> infoPlaceholder(std::string_view name, const InfoScop
     if (name == "ok" || name == "notOk") {
         return scope.isOk == (name == "ok") ? std::optional<std::string>("") : std::nullopt;
     }
-    if (name.find_first_of(".=!") == std::string_view::npos) {
+    if (!InfoPlaceholder::hasPath(name)) {
         return unlessEmpty(scope.derived(name));
     }
-    const std::size_t lastFilter = name.rfind(']');
-    const std::size_t pathEnd = name.find_first_of("|:=!<>", lastFilter == std::string_view::npos ? 0 : lastFilter);
-    const InfoValues values = infoValuesAt(name.substr(0, pathEnd), scope);
-    const std::string_view rest = name.substr(std::min(pathEnd, name.size()));
-    if (rest.find_first_of(kInfoRelations) == 0) {
-        const std::string_view operand = rest.substr(1);
-        const bool isPath = operand.find('.') != std::string_view::npos;
-        const bool holds =
-            isPath ? values.holds(rest.front(), infoValuesAt(operand, scope)) : values.holds(rest.front(), operand);
+    const InfoPlaceholder placeholder(name);
+    const InfoValues values = infoValuesAt(placeholder.path, scope);
+    const std::string_view rest = placeholder.rest;
+    if (placeholder.isCondition()) {
+        const bool holds = placeholder.comparesPaths()
+                               ? values.holds(rest.front(), infoValuesAt(placeholder.operand(), scope))
+                               : values.holds(rest.front(), placeholder.operand());
         return holds ? std::optional<std::string>("") : std::nullopt;
     }
     const std::size_t colon = std::min(rest.find(':'), rest.size());
@@ -239,6 +144,19 @@ std::optional<std::string> infoPlaceholder(std::string_view name, const InfoScop
 }
 
 }  // namespace
+
+void addInfoPaths(InfoPaths& paths, std::string_view part) {
+    fillTemplate(part, [&paths](std::string_view name) {
+        if (InfoPlaceholder::hasPath(name)) {
+            const InfoPlaceholder placeholder(name);
+            paths.add(placeholder.path);
+            if (placeholder.comparesPaths()) {
+                paths.add(placeholder.operand());
+            }
+        }
+        return std::optional<std::string>("");
+    });
+}
 
 void appendInfoTemplate(std::string& text, std::string_view part, const InfoScope& scope) {
     const std::string_view separator = part.starts_with(' ') || part.starts_with(':') ? "" : ", ";

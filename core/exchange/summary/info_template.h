@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/value/node_ref.h"
+#include "core/exchange/summary/info_paths.h"
 
 #include <functional>
 #include <string>
@@ -11,14 +11,16 @@ namespace brokerscope {
 // The template language of the one-line `info` of exchanges and records, as resources/exchange_info.json describes it.
 // Any thread.
 
-inline constexpr std::size_t kMaxInfoItems = 3;
-
 // Where placeholders get their values.
 struct InfoScope {
-    std::function<NodeRef(std::string_view name)> root;         // by the first word of a path; may be invalid
+    InfoRoots root;
     std::function<std::string(std::string_view name)> derived;  // a placeholder without a dot; empty: no value
     bool isOk = false;                                          // the condition {ok}
+    InfoPaths* collected = nullptr;  // has the values at all paths of the parts; null: each is searched when needed
 };
+
+// Adds the paths that the placeholders of a part name.
+void addInfoPaths(InfoPaths& paths, std::string_view part);
 
 // Appends one filled part, or nothing if a placeholder has no value or a condition fails. Secrets have no value.
 void appendInfoTemplate(std::string& text, std::string_view part, const InfoScope& scope);

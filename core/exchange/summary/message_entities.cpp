@@ -1,8 +1,10 @@
 #include "core/exchange/summary/message_entities.h"
 
 #include "core/base/saturated.h"
+#include "core/base/strings/utf8.h"
 #include "core/codec/decoder.h"
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/summary/node_cursor.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
 #include "core/schema/overlays/field_meaning.h"
@@ -11,41 +13,57 @@
 #include <algorithm>
 #include <fmt/ranges.h>
 #include <unordered_set>
+#include <utility>
 
 namespace brokerscope {
 namespace {
 
-std::string_view entityOfNode(const NodeRef& node) {
-    if (node.kind() == NodeKind::Gap || (node.kind() == NodeKind::String && isHidden(node))) {
-        return {};
-    }
-    const FieldLayout* field =
-        node.field() != nullptr || node.elementIndex() < 0 ? node.field() : node.parent().field();
-    if (field == nullptr || node.isNull() || node.isUnread() || node.kind() == NodeKind::Array) {
+std::string_view entityOfNode(const NodeCursor& node) {
+    const FieldLayout* field = node.node().field;
+    if (field == nullptr || node.kind() == NodeKind::Gap || node.kind() == NodeKind::Array) {
         return {};
     }
     const FieldSpec& spec = *field->spec;
-    return spec.meaning != nullptr && !spec.meaning->entity.empty() ? spec.meaning->entity : spec.entityType;
+    const std::string_view entity =
+        spec.meaning != nullptr && !spec.meaning->entity.empty() ? spec.meaning->entity : spec.entityType;
+    if (entity.empty() || !node.hasValue() || (node.kind() == NodeKind::String && isHidden(node.ref()))) {
+        return {};
+    }
+    return entity;
+}
+
+std::string_view entityOfNode(const NodeRef& node) {
+    return entityOfNode(NodeCursor(node));
 }
 
 NodeRef childOfEntity(const NodeRef& structure, std::string_view entity) {
-    for (std::size_t at = 0; structure.kind() == NodeKind::Struct && at < structure.childCount(); ++at) {
-        if (NodeRef child = structure.child(at); entityOfNode(child) == entity) {
-            return child;
-        }
+    NodeRef found;
+    if (structure.kind() == NodeKind::Struct) {
+        NodeCursor(structure).anyChild([&](const NodeCursor& child) {
+            found = entityOfNode(child) == entity ? child.ref() : NodeRef();
+            return found.isValid();
+        });
     }
-    return {};
+    return found;
 }
 
 // The partition is left at -1, and the topic empty if the structure names none.
-PartitionEntry topicOfStructure(const NodeRef& structure, const TopicLookup& topics) {
+PartitionEntry topicOfStructure(const NodeCursor& structure, const TopicLookup& topics) {
     PartitionEntry entry;
-    if (const NodeRef id = childOfEntity(structure, "topicId"); id.isValid() && id.content().size() == sizeof(Uuid)) {
-        entry.topicId = Uuid::fromBytes(id.content());
+    if (structure.kind() != NodeKind::Struct) {
+        return entry;
     }
-    if (const NodeRef name = childOfEntity(structure, "topicName"); name.isValid()) {
-        entry.topic = name.text();
-    }
+    bool hasId = false;
+    bool hasName = false;
+    structure.anyChild([&](const NodeCursor& child) {
+        const std::string_view entity = entityOfNode(child);
+        if (entity == "topicId" && !std::exchange(hasId, true) && child.content().size() == sizeof(Uuid)) {
+            entry.topicId = Uuid::fromBytes(child.content());
+        } else if (entity == "topicName" && !std::exchange(hasName, true)) {
+            entry.topic = displayUtf8(child.content());
+        }
+        return hasId && hasName;
+    });
     if (entry.topic.empty() && !entry.topicId.isZero()) {
         entry.topic = topics ? topics(entry.topicId) : std::string();
         entry.topic = entry.topic.empty() ? entry.topicId.toString() : entry.topic;
@@ -58,35 +76,45 @@ public:
     explicit EntitySearch(const TopicLookup& topics) : m_topics(topics) {}
 
     // `topic`: of the nearest structure above that names one.
-    void visit(const NodeRef& node, const PartitionEntry& topic) {
-        const bool isStructure = node.kind() == NodeKind::Struct;
+    void visit(const NodeCursor& node, const PartitionEntry& topic) {
         const PartitionEntry own = topicOfStructure(node, m_topics);
         add(found.topics, own.topic);
         const PartitionEntry& current = own.topic.empty() ? topic : own;
-        for (std::size_t at = 0; at < node.childCount() && found.isComplete; ++at) {
-            found.isComplete = ++m_nodes < kMaxEntityNodes;
-            const NodeRef child = node.child(at);
-            const std::string_view entity = entityOfNode(child);
-            if (entity == "partition" && child.kind() == NodeKind::Scalar && !current.topic.empty()) {
-                found.partitions.push_back({current.topic, current.topicId,
-                                            static_cast<std::int32_t>(child.node().integer),
-                                            isStructure ? node : child});
-                if (isStructure) {
-                    return;
-                }
-            } else if (entity == "groupId" || entity == "transactionalId" || entity == "topicName") {
-                add(entity == "topicName" ? found.topics : found.subjects, child.text());
-                add(found.groups, entity == "groupId" ? child.text() : std::string());
-            } else if (child.childCount() > 0 && child.name() != "ForgottenTopicsData" &&
-                       !child.name().ends_with("Cursor")) {
-                visit(child, current);
-            }
-        }
+        node.anyChild([&](const NodeCursor& child) { return !found.isComplete || visitChild(node, child, current); });
     }
 
     MessageEntities found;
 
 private:
+    // True: the other children are of no interest.
+    bool visitChild(const NodeCursor& parent, const NodeCursor& child, const PartitionEntry& topic) {
+        found.isComplete = ++m_nodes < kMaxEntityNodes;
+        const std::string_view entity = entityOfNode(child);
+        if (entity == "partition" && child.kind() == NodeKind::Scalar && !topic.topic.empty()) {
+            const bool isInStructure = parent.kind() == NodeKind::Struct;
+            found.partitions.push_back({topic.topic, topic.topicId, static_cast<std::int32_t>(child.node().integer),
+                                        isInStructure ? parent.ref() : child.ref()});
+            return isInStructure;
+        }
+        if (entity == "groupId" || entity == "transactionalId" || entity == "topicName") {
+            const std::string name = displayUtf8(child.content());
+            add(entity == "topicName" ? found.topics : found.subjects, name);
+            add(found.groups, entity == "groupId" ? name : std::string());
+        } else if (isSearched(child)) {
+            visit(child, topic);
+        }
+        return false;
+    }
+
+    static bool isSearched(const NodeCursor& node) {
+        const FieldLayout* field = node.isElement() ? nullptr : node.node().field;
+        const std::string_view name = field != nullptr ? field->spec->name : std::string_view();
+        const NodeKind kind = node.kind();
+        const bool mayHaveChildren =
+            kind == NodeKind::Struct || kind == NodeKind::Array || kind == NodeKind::Tags || kind == NodeKind::Frame;
+        return mayHaveChildren && name != "ForgottenTopicsData" && !name.ends_with("Cursor");
+    }
+
     void add(std::vector<std::string>& names, const std::string& name) {
         if (!name.empty() && m_seen.insert((&names == &found.topics   ? 't'
                                             : &names == &found.groups ? 'g'
@@ -107,7 +135,7 @@ private:
 std::optional<PartitionEntry> partitionEntry(const NodeRef& node, const TopicLookup& topics) {
     const NodeRef number = entityOfNode(node) == "partition" ? node : childOfEntity(node, "partition");
     for (NodeRef above = node; number.isValid() && above.isValid(); above = above.parent()) {
-        if (const PartitionEntry topic = topicOfStructure(above, topics); !topic.topic.empty()) {
+        if (const PartitionEntry topic = topicOfStructure(NodeCursor(above), topics); !topic.topic.empty()) {
             return PartitionEntry{topic.topic, topic.topicId, static_cast<std::int32_t>(number.node().integer), node};
         }
     }
@@ -117,7 +145,7 @@ std::optional<PartitionEntry> partitionEntry(const NodeRef& node, const TopicLoo
 MessageEntities messageEntities(const NodeRef& body, const TopicLookup& topics) {
     EntitySearch search(topics);
     if (body.isValid()) {
-        search.visit(body, {});
+        search.visit(NodeCursor(body), {});
     }
     return std::move(search.found);
 }
@@ -136,7 +164,7 @@ std::string elementLabel(const NodeRef& element, const TopicLookup& topics) {
     }
     const NodeRef first = element.childCount() > 0 ? element.child(0) : NodeRef();
     return first.isValid() && entityOfNode(first) == "brokerId" ? "broker " + std::to_string(first.node().integer)
-                                                                : topicOfStructure(element, topics).topic;
+                                                                : topicOfStructure(NodeCursor(element), topics).topic;
 }
 
 RecordSetExtent recordSetExtent(ByteView set) {
