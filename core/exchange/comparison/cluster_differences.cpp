@@ -1,6 +1,7 @@
 #include "core/exchange/comparison/cluster_differences.h"
 
 #include "core/schema/overlays.h"
+#include "core/schema/overlays/nested_rules.h"
 #include "core/schema/overlays/struct_rules.h"
 #include "core/schema/schema_registry.h"
 
@@ -10,25 +11,12 @@ namespace brokerscope {
 namespace {
 
 // "topics[0].partitions[12].name" -> "topics[].partitions[].name"
-std::string withoutIndices(std::string_view path) {
-    std::string pattern;
-    bool isIndex = false;
-    for (const char character : path) {
-        isIndex = isIndex && character != ']';
-        if (!isIndex) {
-            pattern += character;
-        }
-        isIndex = isIndex || character == '[';
-    }
-    return pattern;
-}
-
 bool isHostOrPort(const SchemaRegistry& registry, const NodeRef& node) {
     const auto& layouts = node.tree().layouts;
     if (layouts.empty()) {
         return false;
     }
-    const std::string path = withoutIndices(node.path());
+    const std::string path = pathPattern(node.path());
     const auto endpoints = registry.overlays().endpoints(layouts.back()->spec->name);
     return std::ranges::any_of(endpoints, [&path](const EndpointFacts& endpoint) {
         const std::string before = endpoint.structPath.empty() ? std::string() : endpoint.structPath + '.';
