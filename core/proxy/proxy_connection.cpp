@@ -248,13 +248,13 @@ void ProxyConnection::failToConnect(const Error& error) {
     if (const auto& dialled = m_policy.options().dialled) {
         dialled(m_brokerAddress, reason);
     }
-    m_policy.options().notify(reason);
+    m_policy.options().notify({reason});
     m_isUnreachable = true;
     QTimer::singleShot(kUnreachableHold, this, [this, reason] { end(reason); });
 }
 
 void ProxyConnection::fail(const std::string& reason) {
-    m_policy.options().notify(reason);
+    m_policy.options().notify({reason});
     end(reason);
 }
 

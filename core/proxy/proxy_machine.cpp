@@ -126,7 +126,7 @@ void ProxyMachine::fromClient(ByteView bytes, StreamTime now) {
         if (cause->id == MessageId::NotKafka && m_requests.partial().front() == kTlsHandshakeRecord) {
             cause->arguments.front() = "it starts a TLS handshake, but the proxy offers clients no TLS";
         }
-        m_policy.options().notify("a client's data is not Kafka requests: " + cause->text());
+        m_policy.options().notify({"a client's data is not Kafka requests: " + cause->text()});
         takeUnframedRequest(joined(m_requests.partial(), bytes), cause, now);
     }
 }
@@ -357,8 +357,8 @@ void ProxyMachine::fromBroker(ByteView bytes, StreamTime now) {
         }
     }
     if (const auto& error = m_responses.error()) {
-        m_policy.options().notify(fmt::format("the data of {} is passed on unread, with its addresses: {}",
-                                              m_route.broker.toString(), error->text()));
+        m_policy.options().notify({fmt::format("the data of {} is passed on unread, with its addresses: {}",
+                                               m_route.broker.toString(), error->text())});
         keepStrayBytes(m_responses.partial());
         keepStrayBytes(bytes);
         takeUnpairedResponse(std::make_shared<const ByteBuffer>(joined(m_responses.partial(), bytes)), now);

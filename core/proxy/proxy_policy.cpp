@@ -131,9 +131,10 @@ bool ProxyPolicy::applyActions(const FaultRule& rule, ProxiedExchange& proxied, 
     ProxiedExchange changed = proxied;
     FaultActions actions(*this, changed, m_faults.jitter());
     if (const auto applied = isOnResponse ? actions.applyToResponse(rule) : actions.applyToRequest(rule); !applied) {
-        m_options.notify(fmt::format("a rule matched {}, but did not apply: {} ({})",
-                                     requestName(m_registry, *exchange.apiKey, exchange.apiVersion),
-                                     applied.error().text(), rule.text));
+        m_options.notify({fmt::format("a rule matched {}, but did not apply: {} ({})",
+                                      requestName(m_registry, *exchange.apiKey, exchange.apiVersion),
+                                      applied.error().text(), rule.text),
+                          rule.text});
         return false;
     }
     proxied = std::move(changed);
@@ -185,8 +186,8 @@ void ProxyPolicy::refuse(ProxiedExchange& proxied, std::int16_t errorCode, std::
 void ProxyPolicy::capUnknownVersions(ProxiedExchange& proxied) const {
     const VersionCaps& caps = m_addresses.newestVersions();
     const auto report = [&](std::int16_t apiKey, std::int64_t listed) {
-        m_options.notify(fmt::format("{} is capped at v{}: the broker has v{}, whose addresses could not be rewritten",
-                                     m_registry.api(apiKey)->name, caps.at(apiKey), listed));
+        m_options.notify({fmt::format("{} is capped at v{}: the broker has v{}, whose addresses could not be rewritten",
+                                      m_registry.api(apiKey)->name, caps.at(apiKey), listed)});
     };
     if (replaceFrame(proxied.exchange.response, withVersionCaps(*decodeResponse(proxied.exchange), caps, report))) {
         markAltered(proxied, "versions with unknown address fields are capped", Severity::Note);
@@ -214,9 +215,9 @@ void ProxyPolicy::rewriteAddresses(ProxiedExchange& proxied) const {
     const Tree tree = decodeResponse(exchange);
     if (tree->hasErrors()) {
         m_options.notify(
-            fmt::format("a {} v{} response did not decode and was passed on with its addresses: the client "
-                        "may bypass the proxy",
-                        m_registry.api(*exchange.apiKey)->name, *exchange.apiVersion));
+            {fmt::format("a {} v{} response did not decode and was passed on with its addresses: the client "
+                         "may bypass the proxy",
+                         m_registry.api(*exchange.apiKey)->name, *exchange.apiVersion)});
         return;
     }
     if (exchange.apiKey == api_key::kMetadata && proxied.received != nullptr) {

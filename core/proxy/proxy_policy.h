@@ -3,6 +3,7 @@
 #include "core/exchange/exchange.h"
 #include "core/proxy/address_rewriter.h"
 #include "core/proxy/fault_injector.h"
+#include "core/proxy/proxy_status.h"
 
 namespace brokerscope {
 
@@ -43,7 +44,7 @@ public:
         Limits limits;
         bool readOnly = false;
         AddressRewriter::Mapping mapping;
-        std::function<void(std::string)> notify;         // what the user should know; the same text may come often
+        std::function<void(ProxyNotice)> notify;         // the same one may come often
         std::shared_ptr<ClusterIdentity> identity = {};  // learns the brokers from responses; may be null
         std::function<void(const Endpoint&, const std::string&)> dialled = {};  // with the failure, if any
     };

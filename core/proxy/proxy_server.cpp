@@ -73,7 +73,7 @@ ProxyServer::ProxyServer(const SchemaRegistry& registry, ProxySettings settings,
     , m_publish(std::move(publish))
     , m_policy(registry, {m_settings.upstream.schemas, m_settings.upstream.limits, m_settings.upstream.readOnly,
                           [this](const Endpoint& broker, std::int32_t id) { return portFor(broker, id); },
-                          [this](std::string notice) { notify(std::move(notice)); }, m_settings.upstream.identity,
+                          [this](ProxyNotice notice) { notify(std::move(notice)); }, m_settings.upstream.identity,
                           [this, failed = Endpoint()](const Endpoint& broker, const std::string& failure) mutable {
                               if (!failure.empty() || broker == failed) {
                                   failed = broker;
@@ -116,8 +116,8 @@ Result<void> ProxyServer::chooseAddress() {
         return refuse("it is the broker's own address");
     }
     if (!m_address.isLoopback()) {
-        notify(fmt::format("anyone who can reach {} uses the cluster with the proxy's credentials and network access",
-                           m_settings.listen.toString()));
+        notify({fmt::format("anyone who can reach {} uses the cluster with the proxy's credentials and network access",
+                            m_settings.listen.toString())});
     }
     return {};
 }
@@ -155,7 +155,7 @@ Result<void> ProxyServer::listen() {
 void ProxyServer::takeCluster(const Result<ClusterView>& view) {
     if (!view) {
         m_status.startFailure = view.error();
-        notify(view.error().text());
+        notify({view.error().text()});
         return;
     }
     m_status.isReady = true;
@@ -164,8 +164,8 @@ void ProxyServer::takeCluster(const Result<ClusterView>& view) {
     if (view->metadataFailure != nullptr && !m_settings.upstream.identity->lacksMetadata()) {
         m_settings.upstream.identity->noteMissingMetadata();
         const FailureCause cause = failureCause(*view->metadataFailure);
-        notify(fmt::format("forwarding to the bootstrap address, without metadata. {}. {}", cause.message,
-                           cause.nextStep));
+        notify({fmt::format("forwarding to the bootstrap address, without metadata. {}. {}", cause.message,
+                            cause.nextStep)});
     }
     if (const auto& snapshot = view->snapshot) {
         m_settings.upstream.identity->learn(*snapshot, snapshot->answeredBy);
@@ -212,13 +212,13 @@ Endpoint ProxyServer::portFor(const Endpoint& broker, std::int32_t brokerId) {
     }
     // Rather the wrong broker than a way around the proxy.
     m_status.ports.pop_back();
-    notify(fmt::format("there is no free port for {}; clients are given the bootstrap port", broker.toString()));
+    notify({fmt::format("there is no free port for {}; clients are given the bootstrap port", broker.toString())});
     return m_status.bootstrap;
 }
 
 void ProxyServer::accept(QTcpServer& listener, std::optional<std::size_t> port) {
     connect(&listener, &QTcpServer::acceptError, this, [this, &listener] {
-        notify("cannot accept a connection: " + listener.errorString().toStdString());
+        notify({"cannot accept a connection: " + listener.errorString().toStdString()});
         QTimer::singleShot(kAcceptPause, &listener, &QTcpServer::resumeAccepting);
     });
     connect(&listener, &QTcpServer::newConnection, this, [this, &listener, port] {
@@ -226,7 +226,7 @@ void ProxyServer::accept(QTcpServer& listener, std::optional<std::size_t> port) 
         const std::size_t max = maxConnections(fileLimit, m_status.ports.size());
         while (QTcpSocket* socket = listener.nextPendingConnection()) {
             if (m_connections.size() >= max) {
-                notify(connectionLimitNotice(max, fileLimit));
+                notify({connectionLimitNotice(max, fileLimit)});
                 delete socket;
                 continue;
             }
@@ -270,7 +270,7 @@ void ProxyServer::resume(const Exchange& paused, const FrameBytes& edited) {
     }
 }
 
-void ProxyServer::notify(std::string notice) {
+void ProxyServer::notify(ProxyNotice notice) {
     if (m_status.notices.size() < kMaxNotices && std::ranges::count(m_status.notices, notice) == 0) {
         m_status.notices.push_back(std::move(notice));
     }

@@ -35,7 +35,7 @@ private:
     Endpoint portFor(const Endpoint& broker, std::int32_t brokerId);
     void accept(QTcpServer& listener, std::optional<std::size_t> port);
     void noteRunStart();
-    void notify(std::string notice);
+    void notify(ProxyNotice notice);
 
     ProxySettings m_settings;
     std::function<bool(Exchange)> m_publish;

@@ -14,6 +14,14 @@ struct ProxyPort {
     std::int32_t brokerId = -1;
 };
 
+// What the user should know.
+struct ProxyNotice {
+    std::string text;
+    std::string unappliedRule = {};  // the text of the rule that matched but did not apply; empty: about something else
+
+    bool operator==(const ProxyNotice&) const = default;
+};
+
 struct ProxyStatus {
     Endpoint bootstrap;            // for the clients' bootstrap.servers
     std::vector<ProxyPort> ports;  // in the order in which they were opened
@@ -21,7 +29,7 @@ struct ProxyStatus {
     std::vector<ConnectionId> openConnectionIds;
     std::uint64_t exchanges = 0;
     std::uint64_t skipped = 0;         // forwarded, but not stored: decoding fell behind
-    std::vector<std::string> notices;  // oldest first, each once; the first hundred
+    std::vector<ProxyNotice> notices;  // oldest first, each once; the first hundred
     std::vector<std::uint64_t> ruleHits;
     std::vector<bool> usedUpRules;  // their count or their duration is over
     // When a client connected after none had been connected for a second, in ms since 1970; the last hundred.

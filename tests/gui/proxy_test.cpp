@@ -100,6 +100,19 @@ TEST_F(ProxiedWindow, ARuleThatIsUsedUpIsNoLongerActive) {
     EXPECT_EQ(page().rules().model().item(0, 1)->text(), QStringLiteral("1, used up"));
 }
 
+TEST_F(ProxiedWindow, TheNoticeOfARuleThatDidNotApplyGoesWithThatRule) {
+    // The text of the first rule is a part of the second one's.
+    page().rules().addRule(QStringLiteral("api:ListGroups => set response.groups[999].groupId=\"g\""));
+    page().rules().addRule(QStringLiteral("clientId:guest ") + page().rules().texts().last());
+    enableLastRule();
+    ASSERT_TRUE(listGroups().result());
+    ASSERT_TRUE(waitUntil([&] { return page().messages().cause().contains(u"did not apply"); }));
+    QStandardItemModel& rules = page().rules().model();
+    rules.item(0)->setCheckState(Qt::Checked);
+    rules.item(1)->setCheckState(Qt::Unchecked);
+    EXPECT_TRUE(waitUntil([&] { return page().messages().cause().isEmpty(); }));
+}
+
 TEST_F(ProxiedWindow, SettingsThatNameTheProxyOpenTraffic) {
     WindowSettings settings = m_window.settings();
     settings.page = QStringLiteral("proxy");

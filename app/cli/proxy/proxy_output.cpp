@@ -60,7 +60,7 @@ void ProxyOutput::printStatus(const ProxyStatus& status) {
                                      port.broker.toString()));
     }
     for (; m_notices < status.notices.size(); ++m_notices) {
-        m_context.fail(kDone, "warning: " + status.notices[m_notices]);
+        m_context.fail(kDone, "warning: " + status.notices[m_notices].text);
     }
     if (const std::uint64_t skipped = status.skipped + m_evicted; skipped > m_reportedSkipped) {
         m_context.remark(

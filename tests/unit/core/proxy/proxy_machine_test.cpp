@@ -93,7 +93,7 @@ protected:
                           [](const Endpoint&, std::int32_t id) {
                               return Endpoint{"proxy", static_cast<std::uint16_t>(100 + id)};
                           },
-                          [this](std::string notice) { m_notices.push_back(std::move(notice)); }}};
+                          [this](ProxyNotice notice) { m_notices.push_back(std::move(notice.text)); }}};
     ProxyMachine m_machine{m_policy, {}, [this](Exchange exchange) { m_published.push_back(std::move(exchange)); }};
 };
 

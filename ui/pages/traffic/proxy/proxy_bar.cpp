@@ -76,6 +76,7 @@ ProxyBar::ProxyBar(Workbench& workbench, const ReadingContext& context, QWidget*
         m_status.usedUpRules.clear();
         showState();
     });
+    connect(m_messages, &MessageBar::cleared, this, [this] { m_unappliedRule.clear(); });
     m_timer.setInterval(kProxyPollInterval);
     m_timer.callOnTimeout(this, &ProxyBar::poll);
     showState();
@@ -191,7 +192,8 @@ void ProxyBar::poll() {
 
 void ProxyBar::showNotices(const ProxyStatus& before) {
     if (m_status.notices.size() > before.notices.size()) {
-        m_messages->showMessage(StatusKind::Warning, QString::fromStdString(m_status.notices.back()));
+        m_messages->showMessage(StatusKind::Warning, QString::fromStdString(m_status.notices.back().text));
+        m_unappliedRule = m_status.notices.back().unappliedRule;
     } else if (!m_status.outage.empty() && m_status.outage != before.outage) {
         m_messages->showMessage(StatusKind::Warning, QString::fromStdString(m_status.outage));
         m_messages->markAsEffect();
@@ -200,16 +202,20 @@ void ProxyBar::showNotices(const ProxyStatus& before) {
         m_messages->clear();
     }
     // A rule that had not fitted an earlier message has now applied, or is gone.
-    const QString notice = m_messages->cause();
-    const std::vector<FaultRule>& rules = m_rules->enabledRules();
-    bool isOfWaitingRule = false;
-    for (std::size_t i = 0; i < rules.size(); ++i) {
-        const bool isUsedUp = i < m_status.usedUpRules.size() && m_status.usedUpRules[i];
-        isOfWaitingRule = isOfWaitingRule || (!isUsedUp && notice.contains(QString::fromStdString(rules[i].text)));
-    }
-    if (notice.startsWith(u"a rule matched") && !isOfWaitingRule) {
+    if (!m_unappliedRule.empty() && !isWaitingRule(m_unappliedRule)) {
         m_messages->clear();
     }
+}
+
+bool ProxyBar::isWaitingRule(const std::string& text) const {
+    const std::vector<FaultRule>& rules = m_rules->enabledRules();
+    for (std::size_t i = 0; i < rules.size(); ++i) {
+        const bool isUsedUp = i < m_status.usedUpRules.size() && m_status.usedUpRules[i];
+        if (!isUsedUp && rules[i].text == text) {
+            return true;
+        }
+    }
+    return false;
 }
 
 std::size_t ProxyBar::activeRuleCount() const {

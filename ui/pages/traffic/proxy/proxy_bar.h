@@ -63,6 +63,7 @@ private:
     void makeDetails();
     void poll();
     void showNotices(const ProxyStatus& before);
+    bool isWaitingRule(const std::string& text) const;
     void showState();
     void showDetails();
     QString portsText() const;
@@ -71,6 +72,7 @@ private:
     ReadingContext m_context;
     std::unique_ptr<Proxy> m_proxy;
     ProxyStatus m_status;
+    std::string m_unappliedRule;  // that the message is about; empty: there is none, or it is about something else
     ProxyClients m_clients;
     ExchangeId m_observed = ExchangeId::None;
     bool m_isConnected = false;
