@@ -18,6 +18,8 @@
 #   commits N offset commits (2000000) printed: from a segment beside DumpLogSegments, from a local broker beside the console consumer.
 #   transactions 2 M offset commits, 4 to a batch, printed: in transactions with their markers, beside the same without.
 #   produce N short lines (5000000) to one partition of a local broker, and 200 000 keyed lines to 600 and 3 000, beside kcat.
+#   formats N records (2000000) with JSON values: processor time of fetch and dump as text beside JSON, and of produce from JSON beside text.
+#   history processor time of opening three histories of requests, two of them of N bytes (248000000), and of searching them for a word.
 #   bulk    as capture, but of real traffic: 330 MB of large Produce and Fetch frames from Kafka's perf tools and kcat.
 #   startup bscope decode of one frame, the whole process, beside kcat -V; also at a wrong version, with the search for hints.
 #   logdir  dump of a running broker's log directory with 5 000 partitions, beside cat of the used bytes.
@@ -420,6 +422,42 @@ bench_produce() {
   done
 }
 
+# shellcheck disable=SC2034  # the commands are used by name
+bench_formats() {
+  build_targets bscope
+  local lines=build/bench/shipments bscope=build/release/app/cli/bscope job text json
+  mkdir -p build/bench
+  tests/bench/bench_shipments.py "${records:-2000000}" >$lines.txt
+  start_broker
+  kafka_tool TopicCommand --bootstrap-server "$bootstrap" --create --topic bench --partitions 1
+  local produce="exec $bscope -b $bootstrap produce bench --quiet" as_text="-K '\t' -H origin=edi -H carrier=north <$lines.txt"
+  sh -c "$produce --yes $as_text"
+  $bscope -b "$bootstrap" fetch bench --json >$lines.json
+  export BENCH_CLOCK=processor
+  for job in fetch dump; do
+    text=("$bscope" -b "$bootstrap" fetch bench)
+    [ $job = fetch ] || text=("$bscope" dump "$data"/bench-0/*.log)
+    json=("${text[@]}" --json)
+    side_by_side $job text json text JSON
+  done
+  text=(sh -c "$produce --dry-run $as_text")
+  json=(sh -c "$produce --dry-run --input json <$lines.json")
+  side_by_side "produce --dry-run" json text JSON text
+}
+
+# shellcheck disable=SC2034  # the commands are used by name
+bench_history() {
+  build_targets history_maker history_search_bench
+  local kind file=build/bench/history.bsrec
+  local opening=(build/release/tests/bench/history_search_bench "$file")
+  local searching=("${opening[@]}" nowhere)
+  mkdir -p build/bench
+  for kind in metadata mixed small; do
+    build/release/tests/bench/history_maker $kind $file $((${bytes:-248000000} / 1000000))
+    BENCH_CLOCK=processor side_by_side "$kind: $("${opening[@]}") requests" searching opening "open and search" open
+  done
+}
+
 bench_startup() {
   build_targets bscope
   local bscope=build/release/app/cli/bscope frame body
@@ -558,7 +596,7 @@ bench_avro() {
 }
 
 case $what in
-  assignors|avro|browser|commits|transactions|produce|bulk|startup|logdir|groups|memory|idle|diagnosis|producers|lag|remote|logs|growth|loglimit|search) "bench_$what" ;;
+  assignors|avro|browser|commits|transactions|produce|formats|history|search|bulk|startup|logdir|groups|memory|idle|diagnosis|producers|lag|remote|logs|growth|loglimit) "bench_$what" ;;
   proxy) bench_proxy ;;
   identify) bench_identify ;;
   codec) bench_codec ;;

@@ -20,6 +20,12 @@ target_link_libraries(offsets_bench PRIVATE offset_batches core_storage Threads:
 add_executable(history_bench history_bench.cpp)
 target_link_libraries(history_bench PRIVATE offset_batches core_storage brokerscope_config)
 
+# Write a history of requests, and open and search it; scripts/bench.sh history.
+add_executable(history_maker history_maker.cpp)
+target_link_libraries(history_maker PRIVATE core_exchange brokerscope_config)
+add_executable(history_search_bench history_search_bench.cpp)
+target_link_libraries(history_search_bench PRIVATE core_capture brokerscope_config)
+
 # What the window takes to show a segment and to filter exchanges; scripts/bench.sh ui.
 if(TARGET ui_pages)
   find_package(GTest REQUIRED)  # for the sample records of the tests
