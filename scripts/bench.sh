@@ -9,6 +9,7 @@
 #   records a segment of N bytes (600000000) with records of 100 bytes: DumpLogSegments and ours in turns, all records and headers alone.
 #   capture a loopback capture of N bytes (220000000): tshark and ours in turns, all fields to text and six columns.
 #   ui      ours alone, offscreen: first window, a segment of N bytes (1 GiB), N exchanges (1000000) filtered, a large request and answer.
+#           Then the longest turn of the event loop on every page, with a cluster of 5 000 topics and a capture of 600 MB.
 #   offsets N offset commits (10000000) replayed to the state of their groups, indexed, and jumped to; from segment files; and from a
 #           local broker, beside a plain fetch.
 #   browser N commits (10000000) on a local broker with compaction: processor time and memory of the window's overview and of its search
@@ -288,15 +289,17 @@ compare_on_capture() {
 }
 
 bench_ui() {
-  scripts/install.sh build test >&2
-  cmake --preset release -DBROKERSCOPE_BENCH=ON >/dev/null
-  cmake --build build/release --target brokerscope window_bench segment_maker >&2
-  local file=build/bench/window/00000000000000000000.log
+  build_targets bscope brokerscope window_bench walk_bench segment_maker capture_maker
+  local file=build/bench/window/00000000000000000000.log capture=build/bench/walk.pcap
   data_file segment_maker "$file" "${bytes:-1073741824}"
   # Without anybody's settings, and until it is ended.
   XDG_CONFIG_HOME=$PWD/build/bench/home XDG_DATA_HOME=$PWD/build/bench/home QT_QPA_PLATFORM=offscreen \
     timeout 2 build/release/app/gui/brokerscope --timing 2>&1 || [ $? = 124 ]
   build/release/tests/bench/window_bench "$file" "${records:-1000000}"
+  data_file capture_maker $capture 600000000
+  start_broker --set group.coordinator.append.linger.ms=0 --set log.index.size.max.bytes=4096
+  tests/bench/bench_walk.py "$bootstrap" build/release/app/cli/bscope
+  build/release/tests/bench/walk_bench "$bootstrap" $capture
 }
 
 bench_timeline() {

@@ -29,8 +29,12 @@ target_link_libraries(history_search_bench PRIVATE core_capture brokerscope_conf
 # What the window takes to show a segment and to filter exchanges; scripts/bench.sh ui.
 if(TARGET ui_pages)
   find_package(GTest REQUIRED)  # for the sample records of the tests
+  add_library(turn_meter STATIC turn_meter.cpp)
+  target_link_libraries(turn_meter PRIVATE Qt6::Core brokerscope_qt_config)
   add_executable(window_bench window_bench.cpp)
-  target_link_libraries(window_bench PRIVATE ui_pages brokerscope_qt_config GTest::gtest)
+  target_link_libraries(window_bench PRIVATE turn_meter ui_pages brokerscope_qt_config GTest::gtest)
+  add_executable(walk_bench walk_bench.cpp widget_walk.cpp)
+  target_link_libraries(walk_bench PRIVATE turn_meter ui_shell brokerscope_qt_config)
 endif()
 
 # Frames of a group's timeline with many partitions and events, and what the Groups page costs its thread while such a

@@ -11,7 +11,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from bench_members import TOPIC, Member, commit_frame, connect, create_topics, heartbeat
+from bench_members import TOPIC, Member, connect, create_groups, create_topics, heartbeat
 from bench_pairs import measure
 
 BOOTSTRAP, *PROGRAMS = sys.argv[1:]
@@ -19,22 +19,8 @@ GROUPS = 20_000
 ACTIVE_GROUPS = [f"active-{number}" for number in range(1000)]
 MEMBERS = 5
 HEARTBEAT_SECONDS = 6  # one group rebalances in each interval: 1 % a minute
-IN_FLIGHT = 500
 WARM_UP_SECONDS = 20
 MEASURED_SECONDS = 80  # every group is described once
-
-
-def create_groups() -> None:
-    missing = list(range(GROUPS))
-    deadline = time.monotonic() + 600
-    with connect(BOOTSTRAP) as connection, connection.makefile("rb") as responses:
-        while missing:
-            if time.monotonic() > deadline:
-                sys.exit(f"{len(missing)} groups could not be created")
-            sent, missing = missing[:IN_FLIGHT], missing[IN_FLIGHT:]
-            connection.sendall(b"".join(commit_frame(f"payments-consumer-{number:05}", number) for number in sent))
-            # The last two bytes are an error code: the coordinator loads at first.
-            missing += [number for number in sent if responses.read(int.from_bytes(responses.read(4)))[-2:] != b"\0\0"]
 
 
 def cpu_seconds(pid: int) -> float:
@@ -109,7 +95,7 @@ for bscope in PROGRAMS:
             ),
             flush=True,
         )
-create_groups()
+create_groups(BOOTSTRAP, GROUPS)
 for bscope in PROGRAMS:
     print(bscope)
     print("  idle watch              {:5.1f} % of a core {:5.0f} MB".format(*idle_watch(bscope)))

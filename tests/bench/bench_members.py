@@ -3,6 +3,8 @@
 import socket
 import struct
 import subprocess
+import sys
+import time
 from dataclasses import dataclass
 
 IN_FLIGHT = 250
@@ -32,6 +34,20 @@ def commit_frame(group: str, offset: int, metadata: str = "") -> bytes:
     topics = struct.pack(">i", 1) + string(TOPIC) + struct.pack(">i", PARTITIONS) + offsets
     frame = struct.pack(">hhi", 8, 2, offset) + string("bench") + committer + topics
     return struct.pack(">i", len(frame)) + frame
+
+
+def create_groups(bootstrap: str, count: int) -> None:
+    """Groups without members, each with an offset for every partition."""
+    missing = list(range(count))
+    deadline = time.monotonic() + 600
+    with connect(bootstrap) as connection, connection.makefile("rb") as responses:
+        while missing:
+            if time.monotonic() > deadline:
+                sys.exit(f"{len(missing)} groups could not be created")
+            sent, missing = missing[:IN_FLIGHT], missing[IN_FLIGHT:]
+            connection.sendall(b"".join(commit_frame(f"payments-consumer-{number:05}", number) for number in sent))
+            # The last two bytes are an error code: the coordinator loads at first.
+            missing += [number for number in sent if responses.read(int.from_bytes(responses.read(4)))[-2:] != b"\0\0"]
 
 
 def compact(text: str) -> bytes:

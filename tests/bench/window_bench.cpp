@@ -8,6 +8,7 @@
 #include "core/records/compression/compression_type.h"
 #include "core/records/compression/decompressor.h"
 #include "core/schema/definitions/api_keys.h"
+#include "tests/bench/turn_meter.h"
 #include "tests/unit/ui/models/fetched_records.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/forms/draft_form.h"
@@ -48,25 +49,6 @@ namespace {
 double millis(const QElapsedTimer& clock) {
     return static_cast<double>(clock.nsecsElapsed()) / 1e6;
 }
-
-// The longest time for which the event loop did nothing else.
-class LongestBlock : public QObject {
-public:
-    LongestBlock() {
-        connect(&m_timer, &QTimer::timeout, this, [this] {
-            m_longest = std::max(m_longest, millis(m_clock));
-            m_clock.restart();
-        });
-        m_clock.start();
-        m_timer.start(0);
-    }
-    double millisOf() const { return m_longest; }
-
-private:
-    QTimer m_timer;
-    QElapsedTimer m_clock;
-    double m_longest = 0;
-};
 
 // When a table first paints rows.
 class FirstRows : public QObject {
@@ -112,30 +94,29 @@ int openSegment(const QString& path) {
     QApplication::processEvents();
     QElapsedTimer clock;
     const FirstRows first(page.view().table(), clock);
-    LongestBlock block;
+    bench::TurnMeter turns;
     clock.start();
     page.open({path});
     runUntil([&] { return first.millisOf() >= 0 && !page.view().isReading(); });
-    fmt::print("open segment   first rows painted {:8.1f} ms   whole list {:8.1f} ms   longest block {:6.1f} ms   {}\n",
-               first.millisOf(), millis(clock), block.millisOf(), page.view().status().toStdString());
+    fmt::print("open segment   first rows painted {:8.1f} ms   whole list {:8.1f} ms   longest turn {:6.1f} ms   {}\n",
+               first.millisOf(), millis(clock), turns.takeLongestMs(), page.view().status().toStdString());
     const auto batches = page.view().batches().rowCount();
     QThreadPool::globalInstance()->waitForDone();
     return batches > 0 ? 0 : 1;
 }
 
-// `change(i)`, and all the painting that follows from it.
+// The processor time of `change(i)`, and of all the painting that follows from it.
 template <typename Change>
 void printFrames(const char* title, Change change) {
     constexpr int kFrames = 100;
     std::vector<double> times;
     QApplication::processEvents();
     for (int frame = 0; frame < kFrames; ++frame) {
-        QElapsedTimer clock;
-        clock.start();
+        const double before = bench::threadMillis();
         change(frame);
         QApplication::processEvents();
         QApplication::processEvents();
-        times.push_back(millis(clock));
+        times.push_back(bench::threadMillis() - before);
     }
     std::ranges::sort(times);
     fmt::print("{:44} median {:6.1f} ms   worst {:6.1f} ms\n", title, times[kFrames / 2], times.back());
@@ -289,12 +270,12 @@ void measureChart(TrafficModel& model) {
     chart.show();
     const auto measure = [&](const QString& title, const std::function<void()>& change) {
         QElapsedTimer clock;
-        LongestBlock block;
+        bench::TurnMeter turns;
         clock.start();
         change();
         runUntil([&] { return chart.isCurrent() && model.waitingCount() == 0; });
-        fmt::print("chart {:20} complete {:8.1f} ms   longest block {:6.1f} ms\n", title.toStdString(), millis(clock),
-                   block.millisOf());
+        fmt::print("chart {:20} complete {:8.1f} ms   longest turn {:6.1f} ms\n", title.toStdString(), millis(clock),
+                   turns.takeLongestMs());
     };
     for (int grouping = chart.grouping().count() - 1; grouping >= 0; --grouping) {
         measure(chart.grouping().itemText(grouping), [&] { chart.grouping().setCurrentIndex(grouping); });
@@ -362,14 +343,14 @@ void filterExchanges(std::size_t count) {
     for (const char* text : {"api:Metadata", "latency>1ms", "error!=NONE", "response.errorCode:0", "m", "metadata v3 1",
                              "", "nothing has this"}) {
         QElapsedTimer clock;
-        LongestBlock block;
+        bench::TurnMeter turns;
         clock.start();
         model.setFilter(*TrafficFilter::parse(SchemaRegistry::embedded(), QString::fromLatin1(text)));
         runUntil([&] { return model.rowCount() > 0 || model.waitingCount() == 0; });
         const double first = millis(clock);
         runUntil([&] { return model.waitingCount() == 0; });
-        fmt::print("filter {:22}   first rows {:7.1f} ms   all rows {:8.1f} ms   longest block {:6.1f} ms   {} of {}\n",
-                   fmt::format("\"{}\"", text), first, millis(clock), block.millisOf(), model.rowCount(), count);
+        fmt::print("filter {:22}   first rows {:7.1f} ms   all rows {:8.1f} ms   longest turn {:6.1f} ms   {} of {}\n",
+                   fmt::format("\"{}\"", text), first, millis(clock), turns.takeLongestMs(), model.rowCount(), count);
     }
     model.setFilter(*TrafficFilter::parse(SchemaRegistry::embedded(), QStringLiteral("response.errorCode:7")));
     runUntil([&] { return model.waitingCount() <= count / 2; });
