@@ -2,6 +2,7 @@
 
 #include "core/base/files/input_path.h"
 #include "core/capture/capture_paths.h"
+#include "core/exchange/shared_frames.h"
 #include "core/exchange/summary/fetched_records.h"
 #include "core/groups/lag/lag_status.h"
 #include "core/investigation/client_sources.h"
@@ -284,6 +285,7 @@ private:
             noteDiagnostic({}, {Severity::Note, MessageId::Other, {note}, {}, {}});
         }
         if (options.keepsExchanges) {
+            shareRecordFrames(exchange);
             m_kept.m_exchanges->append(std::move(exchange));
         }
     }

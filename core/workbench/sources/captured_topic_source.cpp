@@ -29,8 +29,8 @@ std::optional<FetchProblem> CapturedTopicSource::read(const TopicSink& sink) {
             const CapturedBatch& batch = partition.batches[m_batch++];
             // A batch may begin within the one before: the log was compacted between two answers.
             chunk.firstOffset = std::max(m_wanted.first, offsetAfter(m_ranges[m_at].lastOffset));
-            chunk.records = batch.bytes();
-            chunk.place = batch.place;
+            chunk.place = batch.placeInLog();
+            chunk.records = ByteView(*chunk.place.bytes).subspan(chunk.place.position, batch.size);
             note(batch, m_ranges[m_at]);
             m_done += batch.size;
             if (m_cancel.isCancelled() || !sink.take(chunk)) {

@@ -1,6 +1,7 @@
 #include "core/workbench/topics/captured_topics.h"
 
 #include "core/capture/capture_files.h"
+#include "core/exchange/shared_frames.h"
 #include "core/exchange/topic_names.h"
 #include "core/records/batch_header.h"
 #include "core/storage/layouts/topic_record_reader.h"
@@ -41,7 +42,18 @@ void putInOrder(CapturedPartition& partition) {
 
 }  // namespace
 
-void CapturedTopics::add(const Exchange& exchange) {
+BatchPlace CapturedBatch::placeInLog() const {
+    if (place.origin != BatchOrigin::Request) {
+        return place;
+    }
+    const ByteView sent = ByteView(*place.bytes).subspan(place.position, size);
+    auto bytes = std::make_shared<ByteBuffer>(sent.begin(), sent.end());
+    putOffset(*bytes, baseOffset);
+    return {std::move(bytes), nullptr, 0, BatchOrigin::Request};
+}
+
+void CapturedTopics::add(Exchange exchange) {
+    shareRecordFrames(exchange);
     bool isDropped = false;
     visitCarriedRecords(
         m_registry, exchange,
@@ -57,7 +69,7 @@ void CapturedTopics::add(const Exchange& exchange) {
             const std::size_t before = partition.batches.size();
             take(records, partition);
             // The frame lives as long as one of its batches.
-            m_kept += !records.isProduced && partition.batches.size() > before ? records.set.size() : 0;
+            m_kept += partition.batches.size() > before ? records.set.size() : 0;
         },
         {}, m_limits);
     m_dropped += isDropped ? 1 : 0;
@@ -78,39 +90,28 @@ void CapturedTopics::take(const CarriedRecords& records, CapturedPartition& part
             continue;
         }
         if (!records.isProduced) {
-            takeFetched(entry, records, partition);
+            const bool isBatch = entry.kind == EntryKind::Batch;
+            addBatch(entry, records, entry.offset, isBatch ? BatchHeader::read(entry.bytes).lastOffset() : entry.offset,
+                     partition);
         } else if (base >= 0 && entry.kind == EntryKind::Batch) {
-            takeProduced(entry, base, partition);
-            base = BatchHeader::read(partition.batches.back().bytes()).nextOffset();
+            BatchHeader header = BatchHeader::read(entry.bytes);
+            header.baseOffset = base;
+            addBatch(entry, records, base, header.lastOffset(), partition);
+            base = header.nextOffset();
         } else {
             ++partition.unplaced;
         }
     }
 }
 
-void CapturedTopics::takeFetched(const BatchEntry& entry, const CarriedRecords& records, CapturedPartition& partition) {
-    CapturedBatch batch;
-    batch.baseOffset = batch.lastOffset = entry.offset;
-    if (entry.kind == EntryKind::Batch) {
-        batch.lastOffset = BatchHeader::read(entry.bytes).lastOffset();
-    }
+void CapturedTopics::addBatch(const BatchEntry& entry, const CarriedRecords& records, std::int64_t baseOffset,
+                              std::int64_t lastOffset, CapturedPartition& partition) {
     const auto at = static_cast<std::uint64_t>(records.set.data() - records.frame->data());
-    batch.place = {records.frame, nullptr, at + entry.position, BatchOrigin::Answer};
-    batch.size = entry.bytes.size();
-    partition.batches.push_back(std::move(batch));
-    ++m_batches;
-}
-
-void CapturedTopics::takeProduced(const BatchEntry& entry, std::int64_t baseOffset, CapturedPartition& partition) {
-    auto bytes = std::make_shared<ByteBuffer>(entry.bytes.begin(), entry.bytes.end());
-    putOffset(*bytes, baseOffset);
-    CapturedBatch batch;
-    batch.baseOffset = baseOffset;
-    batch.lastOffset = BatchHeader::read(*bytes).lastOffset();
-    batch.size = bytes->size();
-    m_kept += bytes->size();
-    batch.place = {std::move(bytes), nullptr, 0, BatchOrigin::Request};
-    partition.batches.push_back(std::move(batch));
+    const BatchOrigin origin = records.isProduced ? BatchOrigin::Request : BatchOrigin::Answer;
+    partition.batches.push_back({.baseOffset = baseOffset,
+                                 .lastOffset = lastOffset,
+                                 .place = {records.frame, nullptr, at + entry.position, origin},
+                                 .size = entry.bytes.size()});
     ++m_batches;
 }
 

@@ -20,10 +20,10 @@ namespace brokerscope {
 struct CapturedBatch {
     std::int64_t baseOffset = 0;
     std::int64_t lastOffset = 0;
-    BatchPlace place;
+    BatchPlace place;        // in its frame, where a produced batch does not have its base offset
     std::uint64_t size = 0;  // bytes
 
-    ByteView bytes() const { return ByteView(*place.bytes).subspan(place.position, size); }
+    BatchPlace placeInLog() const;  // of a produced batch, a copy with the offset that the broker gave it
 };
 
 // What was seen of one partition. A capture is no log: what nobody fetched or produced meanwhile is not in it.
@@ -46,17 +46,17 @@ struct CapturedTopic {
 };
 using SharedCapturedTopic = std::shared_ptr<const CapturedTopic>;
 
-// Puts the records that exchanges carried in the order of a log. Frames are kept, not copied; produced batches are,
-// with the offset that the broker gave them. Not thread safe.
+// Puts the records that exchanges carried in the order of a log. Their frames are kept, and shared with other readers
+// of the same capture (shareRecordFrames). Not thread safe.
 class CapturedTopics {
 public:
-    static constexpr std::uint64_t kMostKept = std::uint64_t{1} << 30;  // bytes of frames and copies
+    static constexpr std::uint64_t kMostKept = std::uint64_t{1} << 30;  // bytes of frames
 
     explicit CapturedTopics(const SchemaRegistry& registry, const Limits& limits = {},
                             std::uint64_t mostKept = kMostKept)
         : m_registry(registry), m_limits(limits), m_mostKept(mostKept) {}
 
-    void add(const Exchange& exchange);
+    void add(Exchange exchange);
     // Topics of exchanges that found no room any more are not told.
     std::uint64_t dropped() const { return m_dropped; }
     std::uint64_t batches() const { return m_batches; }
@@ -76,8 +76,8 @@ private:
     };
 
     void take(const CarriedRecords& records, CapturedPartition& partition);
-    void takeFetched(const BatchEntry& entry, const CarriedRecords& records, CapturedPartition& partition);
-    void takeProduced(const BatchEntry& entry, std::int64_t baseOffset, CapturedPartition& partition);
+    void addBatch(const BatchEntry& entry, const CarriedRecords& records, std::int64_t baseOffset,
+                  std::int64_t lastOffset, CapturedPartition& partition);
     std::string nameOf(const TopicKey& key, const Topic& topic) const;
 
     const SchemaRegistry& m_registry;

@@ -1,6 +1,7 @@
 #include "core/workbench/sources/captured_topic_source.h"
 
 #include "core/base/strings/base64.h"
+#include "core/exchange/shared_frames.h"
 #include "core/exchange/topic_names.h"
 #include "tests/support/group_exchanges.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
@@ -109,6 +110,26 @@ TEST(CapturedTopics, RecordsComeInTheOrderOfTheLogEachOnce) {
     WantedRows wanted;
     wanted.first = 8;
     EXPECT_THAT(readAll(found[0], 0, wanted).rows, ElementsAre("0:8 o-8", "0:9 o-9", "0:10 o-10"));
+}
+
+TEST(CapturedTopics, BatchesStayInTheFramesThatAnotherReaderHolds) {
+    const auto batch = [](char last) { return ordersBatch(0, {std::string(2000, 'k') + last}); };
+    Exchange fetch = fetchedAnswer(0, batch('a'));
+    Exchange produce = produced(1, batch('a'), 5);
+    shareRecordFrames(fetch);
+    shareRecordFrames(produce);
+    CapturedTopics topics(SchemaRegistry::embedded());
+    topics.add(fetchedAnswer(0, batch('a')));
+    topics.add(produced(1, batch('a'), 5));
+    const SharedCapturedTopic topic = topics.take("a.pcap").at(0);
+    EXPECT_EQ(topic->partitions.at(0).batches.at(0).place.bytes, fetch.response);
+    EXPECT_EQ(topic->partitions.at(1).batches.at(0).place.bytes, produce.request);
+
+    ByteBuffer damaged = batch('a');
+    damaged.back() = 1;
+    Exchange other = fetchedAnswer(0, damaged);
+    shareRecordFrames(other);
+    EXPECT_NE(other.response, fetch.response) << "they differ only at the end";
 }
 
 TEST(CapturedTopics, ABatchThatBeginsWithinAnotherGivesTheRest) {
