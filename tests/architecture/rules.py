@@ -32,7 +32,7 @@ ui/models/base ui/models/message ui/models/draft
 ui/hexview
 ui/charts
 ui/forms
-ui/inspector/search ui/inspector
+ui/inspector/search ui/inspector/text ui/inspector
 ui/parts/exchanges ui/parts
 ui/workspace
 ui/pages/cluster ui/pages/compose/clusters

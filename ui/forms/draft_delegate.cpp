@@ -336,7 +336,7 @@ void DraftDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
 
 QSize DraftDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
     const int buttons = index.column() == TreeColumn::Field ? 0 : kButtonSize;
-    return {QStyledItemDelegate::sizeHint(option, index).width() + buttons, rowHeight()};
+    return {fieldTextWidth(option, index, m_texts) + buttons, rowHeight()};
 }
 
 QWidget* DraftDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem& /*option*/,

@@ -7,13 +7,12 @@
 #include "core/text/formats/hex_dump.h"
 #include "core/text/test_vector.h"
 #include "core/value/json_writer.h"
+#include "ui/inspector/text/clipboard_text.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/models/message/hidden_bytes.h"
 #include "ui/models/message/open_document.h"
 
-#include <QClipboard>
 #include <QCoreApplication>
-#include <QGuiApplication>
 
 #include <QMenu>
 #include <iterator>
@@ -66,9 +65,6 @@ QMenu& addCopyMenu(QMenu& menu, const QList<CopyFormat>& formats, bool isMasked,
 }
 
 namespace {
-
-// Texts of fewer bytes are made at once.
-constexpr std::uint64_t kCopiedAtOnce = 1 << 16;
 
 JsonOptions jsonOptions(const OpenDocument& document, CopyFormat format) {
     JsonOptions options = shownJson(document);
@@ -137,30 +133,27 @@ void Copying::copyNode(const OpenDocument& document, const NodeRef& node, const 
     const DocumentPart* part = document.partOf(node);
     const bool isJson = format == CopyFormat::Json || format == CopyFormat::KafkaJson;
     if (format == CopyFormat::TestVector) {
-        copy(document.message()->bytes->size(), [message = document.message(), context = document.context()] {
+        copyText(document.message()->bytes->size(), [message = document.message(), context = document.context()] {
             return QString::fromStdString(vectorOf(message, context));
         });
     } else if (part == nullptr || format == CopyFormat::Value || format == CopyFormat::Path) {
-        copy(0, [text = copiedNode(document, node, value, format)] { return text; });
+        copyText(0, [text = copiedNode(document, node, value, format)] { return text; });
     } else if (!isJson) {
         copyBytes(document, Document::span(*part, node), format);
-    } else if (holdsHidden(document, node)) {
-        // What is hidden is asked of the document, which is this thread's.
-        copy(0, [text = copiedNode(document, node, value, format)] { return text; });
     } else {
-        JsonOptions options = jsonOptions(document, format);
-        options.inPlace = {};
-        copy(node.span().length, [node, options] { return QString::fromStdString(toJson(node, options)); });
+        copyText(node.span().length, [copy = document.scratchCopy({}), node, format] {
+            return QString::fromStdString(toJson(node, jsonOptions(*copy, format)));
+        });
     }
 }
 
 void Copying::copyBytes(const OpenDocument& document, ByteSpan span, CopyFormat format) {
-    copy(span.length, textMaker(document, span, format));
+    copyText(span.length, textMaker(document, span, format));
 }
 
 void Copying::copyReport(const ReadingContext& context, std::shared_ptr<const Exchange> exchange) {
     // The search for hints may take long for a frame of any size.
-    copy(UINT64_MAX, [context = context.frozen(), exchange = std::move(exchange)] {
+    copyText(UINT64_MAX, [context = context.frozen(), exchange = std::move(exchange)] {
         return QString::fromStdString(exchangeReport(context.registry(), *exchange, context.limits()));
     });
 }
@@ -186,19 +179,6 @@ void Copying::addSpanMenu(QMenu& menu, const QString& title, const std::shared_p
         formats->addAction(copyFormatName(format), m_owner,
                            [this, document, span, format] { copyBytes(*document, span, format); });
     }
-}
-
-void Copying::copy(std::uint64_t size, std::function<QString()> make) {
-    const auto take = [](const QString& text) { QGuiApplication::clipboard()->setText(text); };
-    if (size <= kCopiedAtOnce) {
-        m_work.cancel();
-        take(make());
-        return;
-    }
-    m_work.start(
-        m_owner,
-        [make = std::move(make)](const CancelToken& cancel) { return cancel.isCancelled() ? QString() : make(); },
-        take);
 }
 
 }  // namespace brokerscope

@@ -48,8 +48,7 @@ QString copiedNode(const OpenDocument& document, const NodeRef& node, const QStr
 // An empty text for a format that bytes alone do not have.
 QString copiedBytes(const OpenDocument& document, ByteSpan span, CopyFormat format);
 
-// Puts such texts on the clipboard; those of many bytes are made on a thread of the pool, and come a little later. GUI
-// thread.
+// Puts such texts on the clipboard, with copyText(). GUI thread.
 class Copying {
 public:
     explicit Copying(QObject* owner) : m_owner(owner) {}
@@ -66,10 +65,8 @@ public:
 private:
     void addSpanMenu(QMenu& menu, const QString& title, const std::shared_ptr<const OpenDocument>& document,
                      ByteSpan span);
-    void copy(std::uint64_t size, std::function<QString()> make);
 
     QObject* m_owner;
-    LatestWork m_work;
 };
 
 }  // namespace brokerscope

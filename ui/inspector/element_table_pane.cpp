@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/node_values.h"
 #include "ui/inspector/inspector.h"
+#include "ui/inspector/text/clipboard_text.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
@@ -28,6 +29,20 @@ namespace brokerscope {
 namespace {
 
 constexpr int kMaxFoldedRows = 1000;  // of more, the cells are not compared
+constexpr std::uint64_t kUsualRowBytes = 100;
+
+// Ascending. The selection model's own list asks for the flags of every cell.
+std::vector<int> selectedRowsOf(const QTableView& table) {
+    std::vector<int> rows;
+    for (const QItemSelectionRange& range : table.selectionModel()->selection()) {
+        for (int row = range.top(); row <= range.bottom(); ++row) {
+            rows.push_back(row);
+        }
+    }
+    std::ranges::sort(rows);
+    rows.erase(std::ranges::unique(rows).begin(), rows.end());
+    return rows;
+}
 
 }  // namespace
 
@@ -113,7 +128,7 @@ void ElementTablePane::setUpTable() {
                 }
             });
     const auto copySelection = [this] {
-        if (m_table->selectionModel()->selectedRows().size() > 1) {
+        if (selectedRowsOf(*m_table).size() > 1) {
             copyRows('\t', true);
         } else {
             QGuiApplication::clipboard()->setText(copiedText(m_table->currentIndex()));
@@ -267,13 +282,12 @@ void ElementTablePane::filterByCell(const QString& relation) {
 }
 
 void ElementTablePane::copyRows(char separator, bool onlySelected) {
-    QList<int> rows;
-    for (int row = 0; row < m_model->rowCount(); ++row) {
-        if (!onlySelected || m_table->selectionModel()->isRowSelected(row)) {
-            rows.append(row);
-        }
+    std::vector<int> rows(static_cast<std::size_t>(m_model->rowCount()));
+    std::iota(rows.begin(), rows.end(), 0);
+    if (onlySelected) {
+        rows = selectedRowsOf(*m_table);
     }
-    QGuiApplication::clipboard()->setText(m_model->delimited(rows, separator));
+    copyText(rows.size() * kUsualRowBytes, m_model->delimited(rows, separator));
 }
 
 }  // namespace brokerscope

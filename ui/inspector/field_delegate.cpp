@@ -106,7 +106,7 @@ void FieldDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
 
 QSize FieldDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
     // A diagnostic spans all columns: none has to be as wide as its message.
-    return {isRemark(index) ? 0 : QStyledItemDelegate::sizeHint(option, index).width() + 20, rowHeight()};
+    return {isRemark(index) ? 0 : fieldTextWidth(option, index, m_texts) + 20, rowHeight()};
 }
 
 }  // namespace brokerscope

@@ -1,19 +1,16 @@
 #pragma once
 
-#include <QPlainTextEdit>
-#include <QTimer>
-
-#include <memory>
-#include <string>
+#include "ui/inspector/text/text_view.h"
+#include "ui/models/base/pool_work.h"
 
 namespace brokerscope {
 
 class OpenDocument;
 
 // The body of a message as JSON in Kafka's shape, without what the document hides; what was opened of it stands in the
-// place of its bytes, unless the text became too long to lay out. Written when it is first seen, and again when more
-// was opened. GUI thread.
-class JsonPane : public QPlainTextEdit {
+// place of its bytes, unless the text became too long. Written when it is first seen, and again when more was opened;
+// for a large message on the thread pool. GUI thread.
+class JsonPane : public TextView {
     Q_OBJECT
 
 public:
@@ -21,15 +18,19 @@ public:
     void setDocument(std::shared_ptr<OpenDocument> document);  // null: nothing
 
 protected:
+    QList<QTextLayout::FormatRange> formatsOf(int row) const override;
     void showEvent(QShowEvent* event) override;
 
 private:
+    void dropText();
     void writeAgain();
     void write();
-    std::string text() const;
+    void showText(std::shared_ptr<const TextRows> text);
 
     std::shared_ptr<OpenDocument> m_document;
     QTimer m_writing;  // parts that are opened at once are written once
+    LatestWork m_work;
+    int m_topRow = 0;  // of the previous text, while there is none
     bool m_isWritten = true;
 };
 

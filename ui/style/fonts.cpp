@@ -23,9 +23,8 @@ QStringList installed(const QStringList& wanted) {
     return found;
 }
 
-QFont fontFrom(const QStringList& wanted, QFontDatabase::SystemFont otherwise, int pixelSize) {
+QFont fontFrom(const QStringList& families, QFontDatabase::SystemFont otherwise, int pixelSize) {
     QFont font = QFontDatabase::systemFont(otherwise);
-    const QStringList families = installed(wanted);
     if (!families.isEmpty()) {
         font.setFamilies(families);
     }
@@ -45,13 +44,16 @@ int desktopFontSize() {
 }
 
 QFont uiFont(int pixelSize) {
-    return fontFrom({QStringLiteral("Inter"), QStringLiteral("Segoe UI"), QStringLiteral("DejaVu Sans")},
-                    QFontDatabase::GeneralFont, pixelSize);
+    static const QStringList kFamilies =
+        installed({QStringLiteral("Inter"), QStringLiteral("Segoe UI"), QStringLiteral("DejaVu Sans")});
+    return fontFrom(kFamilies, QFontDatabase::GeneralFont, pixelSize);
 }
 
 QFont monospaceFont(int pixelSize) {
-    QFont font = fontFrom({QStringLiteral("DejaVu Sans Mono"), QStringLiteral("Consolas"), QStringLiteral("Menlo")},
-                          QFontDatabase::FixedFont, pixelSize < 0 ? applicationPixelSize() - 1 : pixelSize);
+    // Delegates ask for each cell, and a desktop may have thousands of families.
+    static const QStringList kFamilies =
+        installed({QStringLiteral("DejaVu Sans Mono"), QStringLiteral("Consolas"), QStringLiteral("Menlo")});
+    QFont font = fontFrom(kFamilies, QFontDatabase::FixedFont, pixelSize < 0 ? applicationPixelSize() - 1 : pixelSize);
     font.setStyleHint(QFont::Monospace);
     font.setFixedPitch(true);
     return font;

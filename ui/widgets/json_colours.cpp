@@ -14,15 +14,15 @@ namespace {
 constexpr int kMaxColouredLetters = 500'000;  // the whole text is coloured at once
 
 // The position behind the closing quote, or the end of the line.
-int endOfJsonString(const QString& line, int opening) {
-    int at = opening + 1;
+int endOfJsonString(QStringView line, int firstInside) {
+    int at = firstInside;
     while (at < line.size() && line[at] != u'"') {
         at += line[at] == u'\\' ? 2 : 1;
     }
     return std::min(at + 1, static_cast<int>(line.size()));
 }
 
-int endOfJsonWord(const QString& line, int first) {
+int endOfJsonWord(QStringView line, int first) {
     int at = first;
     while (at < line.size() && (line[at].isLetterOrNumber() || QStringView(u"+-.").contains(line[at]))) {
         ++at;
@@ -46,25 +46,11 @@ protected:
     }
 
     void highlightBlock(const QString& line) override {
-        if (line.isEmpty() || !QStringView(u" \t{[\"").contains(line.front()) ||
-            document()->characterCount() > kMaxColouredLetters) {
+        if (document()->characterCount() > kMaxColouredLetters) {
             return;
         }
-        const Palette& colours = Palette::of(m_editor.palette());
-        for (int at = 0, end = 0; at < line.size(); at = std::max(end, at + 1)) {
-            const bool isString = line[at] == u'"';
-            end = isString ? endOfJsonString(line, at) : endOfJsonWord(line, at);
-            const QStringView token = QStringView(line).mid(at, end - at);
-            bool isNumber = false;
-            std::ignore = token.toDouble(&isNumber);
-            if (isString) {
-                const bool isName = QStringView(line).mid(end).trimmed().startsWith(u':');
-                setFormat(at, end - at, isName ? colours.accent : colours.ok);
-            } else if (isNumber) {
-                setFormat(at, end - at, colours.warning);
-            } else if (token == u"true" || token == u"false" || token == u"null") {
-                setFormat(at, end - at, colours.muted);
-            }
+        for (const QTextLayout::FormatRange& range : jsonFormats(line, Palette::of(m_editor.palette()))) {
+            setFormat(range.start, range.length, range.format);
         }
     }
 
@@ -73,6 +59,39 @@ private:
 };
 
 }  // namespace
+
+QList<QTextLayout::FormatRange> jsonFormats(QStringView line, const Palette& colours, bool beginsInString) {
+    QList<QTextLayout::FormatRange> formats;
+    if (line.isEmpty() || (!beginsInString && !QStringView(u" \t{[\"").contains(line.front()))) {
+        return formats;
+    }
+    const auto add = [&formats](int begin, int end, const QColor& colour) {
+        formats.append({begin, end - begin, {}});
+        formats.back().format.setForeground(colour);
+    };
+    int end = 0;
+    if (beginsInString) {
+        end = endOfJsonString(line, 0);
+        add(0, end, colours.ok);
+    }
+    for (int at = end; at < line.size(); at = std::max(end, at + 1)) {
+        const bool isString = line[at] == u'"';
+        end = isString ? endOfJsonString(line, at + 1) : endOfJsonWord(line, at);
+        const QStringView token = line.mid(at, end - at);
+        bool isNumber = false;
+        if (!isString && !token.isEmpty()) {
+            std::ignore = token.toDouble(&isNumber);
+        }
+        if (isString) {
+            add(at, end, line.mid(end).trimmed().startsWith(u':') ? colours.accent : colours.ok);
+        } else if (isNumber) {
+            add(at, end, colours.warning);
+        } else if (token == u"true" || token == u"false" || token == u"null") {
+            add(at, end, colours.muted);
+        }
+    }
+    return formats;
+}
 
 void addJsonColours(QPlainTextEdit& editor) {
     new JsonColours(editor);

@@ -1,11 +1,17 @@
 #pragma once
 
+#include <QTextLayout>
+
 class QPlainTextEdit;
 
 namespace brokerscope {
 
-// Colours the names, strings, numbers and literals of the JSON in an editor, in its palette. Lines that cannot be
-// JSON, and very long texts, stay plain. GUI thread.
+struct Palette;
+
+// The colours of the names, strings, numbers and literals in a line of JSON. None for a line that cannot be JSON.
+QList<QTextLayout::FormatRange> jsonFormats(QStringView line, const Palette& colours, bool beginsInString = false);
+
+// Colours the JSON in an editor so, in its palette. Very long texts stay plain. GUI thread.
 void addJsonColours(QPlainTextEdit& editor);
 
 }  // namespace brokerscope

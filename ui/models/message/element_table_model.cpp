@@ -1,6 +1,7 @@
 #include "ui/models/message/element_table_model.h"
 
 #include "ui/models/base/copied_text.h"
+#include "ui/models/base/pool_release.h"
 #include "ui/models/base/value_format.h"
 
 namespace brokerscope {
@@ -68,7 +69,7 @@ void ElementTableModel::update() {
 
 void ElementTableModel::setRows(Rows rows) {
     beginResetModel();
-    m_shown = std::move(rows);
+    releaseOnPool(std::exchange(m_shown, std::move(rows)));
     endResetModel();
 }
 
@@ -80,12 +81,15 @@ NodeRef ElementTableModel::node(const QModelIndex& index) const {
                                static_cast<std::size_t>(index.column()));
 }
 
-QString ElementTableModel::delimited(const QList<int>& rows, char separator) const {
+std::function<QString()> ElementTableModel::delimited(const std::vector<int>& rows, char separator) const {
     std::vector<std::size_t> ofTable;
+    ofTable.reserve(rows.size());
     for (const int row : rows) {
         ofTable.push_back(m_shown.order[static_cast<std::size_t>(row)]);
     }
-    return table() != nullptr ? QString::fromStdString(delimitedRows(*table(), m_text, ofTable, separator)) : QString();
+    return [table = m_shown.table, text = m_text, ofTable = std::move(ofTable), separator] {
+        return table != nullptr ? QString::fromStdString(delimitedRows(*table, text, ofTable, separator)) : QString();
+    };
 }
 
 int ElementTableModel::rowCount(const QModelIndex& parent) const {

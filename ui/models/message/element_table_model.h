@@ -29,7 +29,8 @@ public:
     const QString& filterError() const { return m_shown.filterError; }  // all rows are shown then
     int sortColumn() const { return m_shown.sortColumn; }               // -1: none
     NodeRef node(const QModelIndex& index) const;
-    QString delimited(const QList<int>& rows, char separator) const;
+    // Makes the text of these rows as they are now, on any thread.
+    std::function<QString()> delimited(const std::vector<int>& rows, char separator) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

@@ -6,6 +6,7 @@
 #include "ui/widgets/badge.h"
 #include "ui/widgets/tables/shaped_texts.h"
 
+#include <QApplication>
 #include <QPainter>
 #include <QStyleOptionViewItem>
 
@@ -116,6 +117,11 @@ void paintFramedParts(QPainter& painter, const QRect& area, const Palette& palet
 
 int roomOfFieldPart(int room, int wanted, int wantedByNext) {
     return wanted < room ? room : room - std::min(wantedByNext, room * 2 / 5);
+}
+
+int fieldTextWidth(const QStyleOptionViewItem& option, const QModelIndex& index, ShapedTexts& texts) {
+    const int margin = QApplication::style()->pixelMetric(QStyle::PM_FocusFrameHMargin) + 1;
+    return texts.width(index.data().toString(), option.font) + 1 + (2 * margin);
 }
 
 void paintFieldGround(QPainter& painter, const QStyleOptionViewItem& option, const FieldCell& cell) {

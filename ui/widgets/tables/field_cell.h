@@ -5,6 +5,7 @@
 #include <QRect>
 #include <QString>
 
+class QModelIndex;
 class QPainter;
 class QStyleOptionViewItem;
 
@@ -38,6 +39,9 @@ struct FieldCell {
 // Of `room` pixels, those for a part that wants `wanted` where another follows that wants `wantedByNext` (0: none). A
 // value that fits is never cut for what is known about it; a longer one leaves that some room.
 int roomOfFieldPart(int room, int wanted, int wantedByNext);
+
+// What a style would ask for a cell's text. Much faster, because columns are measured at each step of scrolling.
+int fieldTextWidth(const QStyleOptionViewItem& option, const QModelIndex& index, ShapedTexts& texts);
 
 // Ground and hairline of a whole cell, selection included.
 void paintFieldGround(QPainter& painter, const QStyleOptionViewItem& option, const FieldCell& cell);

@@ -17,6 +17,7 @@ namespace {
 
 constexpr int kLeastWidth = 260;
 constexpr int kLeastSection = 40;
+constexpr int kMeasuredFieldRows = 60;  // with those in view, at each step of scrolling
 constexpr int kIndentation = 16;
 constexpr int kRoomBesideName = 24;  // for a badge, and the mark of a field's kind
 // Letters below which a column is of little use.
@@ -60,6 +61,7 @@ FieldColumns::FieldColumns(QTreeView& view) : QObject(&view), m_view(view) {
     QHeaderView& header = *view.header();
     header.setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header.setMinimumSectionSize(kLeastSection);
+    header.setResizeContentsPrecision(kMeasuredFieldRows);
     header.setStretchLastSection(false);
     header.setSectionResizeMode(static_cast<int>(FieldColumnOrder::Value), QHeaderView::Stretch);
     connect(&header, &QHeaderView::sectionResized, this, [this] {

@@ -157,7 +157,7 @@ TEST_F(InspectorTest, showsJsonWhenAsked) {
     inspector.setView(Inspector::View::Json);
     auto* json = inspector.findChild<JsonPane*>();
     ASSERT_TRUE(json->isVisible());
-    EXPECT_TRUE(json->toPlainText().contains(QStringLiteral("\"heartbeatIntervalMs\": 5000")));
+    EXPECT_TRUE(json->rows().text().contains(QStringLiteral("\"heartbeatIntervalMs\": 5000")));
 }
 
 // It has one line across all columns; the tooltip has the whole message.
@@ -292,7 +292,7 @@ TEST_F(InspectorTest, secretsAreMaskedInEveryViewAndCopy) {
     EXPECT_TRUE(looks.hides(at + 2));
     EXPECT_FALSE(looks.hides(at + 3));
     inspector.setView(Inspector::View::Json);
-    EXPECT_FALSE(inspector.findChild<JsonPane*>()->toPlainText().contains(QStringLiteral("qqs=")));
+    EXPECT_FALSE(inspector.findChild<JsonPane*>()->rows().text().contains(QStringLiteral("qqs=")));
 }
 
 TEST_F(InspectorTest, secretsAreShownInThisAndLaterMessagesOnceSomebodyAsks) {

@@ -23,7 +23,7 @@ protected:
     ~JsonPaneTest() override { QThreadPool::globalInstance()->waitForDone(); }
 
     QJsonValue records() const {
-        const QJsonObject body = QJsonDocument::fromJson(pane.toPlainText().toUtf8()).object();
+        const QJsonObject body = QJsonDocument::fromJson(pane.rows().text().toUtf8()).object();
         const QJsonObject topic = body[QStringLiteral("responses")][0].toObject();
         return topic[QStringLiteral("partitions")][0][QStringLiteral("records")];
     }
@@ -76,12 +76,25 @@ TEST_F(JsonPaneTest, secretsInRecordsAreMaskedUntilTheyAreShown) {
     EXPECT_TRUE(QTest::qWaitFor([&] { return value()[QStringLiteral("salt")].toString() == QStringLiteral("qqs="); }));
 }
 
+TEST_F(JsonPaneTest, aLargeMessageIsWrittenInTheBackgroundAndNeverShowsStaleText) {
+    const std::vector<std::string> values(30, std::string(100'000, 'v'));
+    document = testing::documentOf(testing::fetched("t", testing::batchHex(0, 0, values)));
+    pane.setDocument(document);
+    EXPECT_EQ(pane.rows().length(), 0);
+    ASSERT_TRUE(QTest::qWaitFor([this] { return pane.rows().length() > 0; }));
+    EXPECT_EQ(QByteArray::fromBase64(records().toString().toLatin1()).size(), field().content().size());
+    document->showSecrets(true);
+    EXPECT_EQ(pane.rows().length(), 0);
+    document->open(field());
+    EXPECT_TRUE(QTest::qWaitFor([this] { return records().isArray(); }));
+}
+
 TEST_F(JsonPaneTest, forgetsADocument) {
     pane.setDocument(nullptr);
-    EXPECT_TRUE(pane.toPlainText().isEmpty());
+    EXPECT_TRUE(pane.rows().text().isEmpty());
     document->open(field());
     ASSERT_TRUE(QTest::qWaitFor([this] { return document->openedAt(field()) != nullptr; }));
-    EXPECT_TRUE(pane.toPlainText().isEmpty());
+    EXPECT_TRUE(pane.rows().text().isEmpty());
 }
 
 }  // namespace
