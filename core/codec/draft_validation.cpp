@@ -22,6 +22,10 @@ constexpr std::int64_t kGreatestCompact = 0xfffffffe;
 constexpr std::size_t kShownText = 64;
 
 // What a value is, for a person.
+// Estimates that decide whether a draft is encoded to learn its size.
+constexpr std::uint64_t kUsualIntegerBytes = 4;
+constexpr std::uint64_t kUsualValueBytes = 16;
+
 std::string kindOf(const DraftValue& value) {
     static constexpr std::array<std::string_view, 9> kNames{"nothing", "null",   "an integer", "a number", "a string",
                                                             "bytes",   "a uuid", "an array",   "a struct"};
@@ -213,7 +217,7 @@ private:
 
     // A value that is neither null nor untouched.
     void checkOne(const FieldLayout& field, const DraftValue& content) {
-        m_contentBytes += 16;
+        m_contentBytes += std::holds_alternative<std::int64_t>(content) ? kUsualIntegerBytes : kUsualValueBytes;
         if (const auto* integer = std::get_if<std::int64_t>(&content)) {
             checkInteger(field, *integer);
         } else if (const auto* text = std::get_if<DraftText>(&content);

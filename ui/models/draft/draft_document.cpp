@@ -4,8 +4,10 @@
 #include "core/schema/overlays/struct_rules.h"
 #include "core/value/draft/draft_emptiness.h"
 #include "core/value/draft/draft_rebind.h"
+#include "ui/models/base/pool_release.h"
 
 #include <algorithm>
+#include <atomic>
 #include <iterator>
 
 namespace brokerscope {
@@ -83,14 +85,21 @@ std::optional<ValueDraft> DraftDocument::carriedBody(int version, const TopicIdM
 }
 
 void DraftDocument::setAutomatic(std::string clientId, std::int32_t correlationId) {
+    const bool isSame = clientId == m_clientId && correlationId == m_correlationId;
     m_clientId = std::move(clientId);
     m_correlationId = correlationId;
-    changed();
+    if (m_isExpanded || resolvesTopicNames()) {
+        changed();  // the context has a part in the body
+    } else if (!isSame) {
+        headerChanged();
+    }
 }
 
 void DraftDocument::replace(ValueDraft header, ValueDraft body) {
     m_header = std::move(header);
-    m_body = std::move(body);
+    if (ValueDraft before = std::exchange(m_body, std::move(body)); before.spec != nullptr) {
+        releaseOnPool(std::move(before));
+    }
     if (m_context != nullptr) {
         expandBody(m_body, m_version, *m_context);
     }
@@ -101,9 +110,16 @@ void DraftDocument::changed() {
     m_isExpanded = m_context != nullptr && encodeBatches(m_body, m_context->nowMs);
     m_collapsed.reset();
     m_stored.reset();
-    m_filledHeader = nullptr;
     m_writtenBody.reset();
     m_isBodyWritten = false;
+    m_bodyDiagnostics.reset();
+    static std::atomic<std::uint64_t> lastRevision = 0;
+    m_revision = ++lastRevision;
+    headerChanged();
+}
+
+void DraftDocument::headerChanged() {
+    m_filledHeader = nullptr;
     m_preview = nullptr;
     m_opened = nullptr;
     m_problems.reset();
@@ -212,8 +228,10 @@ const FormProblems& DraftDocument::problems() const {
                              "header"});
         }
         if (m_bodyLayout != nullptr) {
-            std::vector<Diagnostic> ofBody = validateDraft(*m_bodyLayout, writtenBody());
-            std::ranges::move(ofBody, std::back_inserter(found));
+            if (!m_bodyDiagnostics) {
+                m_bodyDiagnostics = validateDraft(*m_bodyLayout, writtenBody());
+            }
+            std::ranges::copy(*m_bodyDiagnostics, std::back_inserter(found));
             found.insert(found.begin(), m_topicWarnings.begin(), m_topicWarnings.end());
         }
         const Limits limits = m_context->document().limits;

@@ -41,6 +41,8 @@ public:
     void setAutomatic(std::string clientId, std::int32_t correlationId);
     void replace(ValueDraft header, ValueDraft body);
     void changed();
+    std::uint64_t revision() const { return m_revision; }  // each changed() of any document has its own
+    bool isExpanded() const { return m_isExpanded; }       // it has batches or embedded structures
 
     // As the version writes it (withNullsAsEmpty), with the ids of topics that have only a name.
     const ValueDraft& writtenBody() const;
@@ -62,6 +64,7 @@ public:
 
 private:
     void findLayouts();
+    void headerChanged();
     // The layout of the draft's own definition where that has the version of `known`; else the draft is bound to that
     // of `known`.
     static std::shared_ptr<const MessageLayout> bind(ValueDraft& draft, std::shared_ptr<const MessageLayout> known);
@@ -78,6 +81,7 @@ private:
     std::int32_t m_correlationId = 0;
     std::shared_ptr<const MessageLayout> m_headerLayout;
     std::shared_ptr<const MessageLayout> m_bodyLayout;
+    std::uint64_t m_revision = 0;
     bool m_isExpanded = false;
     mutable std::optional<ValueDraft> m_collapsed;
     mutable std::optional<ValueDraft> m_stored;
@@ -87,6 +91,7 @@ private:
     mutable bool m_isBodyWritten = false;
     mutable std::shared_ptr<const ValueTree> m_preview;
     mutable std::shared_ptr<OpenDocument> m_opened;
+    mutable std::optional<std::vector<Diagnostic>> m_bodyDiagnostics;
     mutable std::optional<FormProblems> m_problems;
     mutable std::optional<PathRemarks> m_remarks;
 };

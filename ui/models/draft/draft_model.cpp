@@ -262,7 +262,7 @@ std::shared_ptr<OpenDocument> DraftModel::document() const {
         return nullptr;
     }
     const std::shared_ptr<OpenDocument>& opened = m_state->document->opened();
-    if (opened->parts().size() == 1) {
+    if (m_state->document->isExpanded() && opened->parts().size() == 1) {
         DraftNodes(*m_state).openBelow(m_state->rows->root());
     }
     return opened;

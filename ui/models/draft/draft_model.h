@@ -54,6 +54,7 @@ public:
     // that are not empty; looks at the whole request each time
     bool holdsSecrets() const { return DraftRowValues(*m_state).holdsSecrets(); }
 
+    std::uint64_t revision() const { return m_state->document->revision(); }
     const ValueDraft& body() const { return m_state->document->body(); }
     // for tabs, files and JSON: a record may lack its timestamp
     const ValueDraft& storedBody() const { return m_state->document->storedBody(); }

@@ -126,11 +126,30 @@ void addEmbedded(FormProblems& problems, const DraftStruct& structure, const std
     }
 }
 
+// Without the paths that a visit builds for every structure.
+bool hasOverrideOrEmbedded(const DraftStruct& structure) {
+    const auto isOrHas = [](const DraftValue& value) {
+        const auto* inner = std::get_if<std::unique_ptr<DraftStruct>>(&value);
+        return inner != nullptr && hasOverrideOrEmbedded(**inner);
+    };
+    return !structure.overrides.empty() || std::ranges::any_of(structure.spec->fields, [&](const FieldSpec& field) {
+        if (field.structure == nullptr) {
+            return field.type == FieldType::Records || field.type == FieldType::Bytes;
+        }
+        const DraftValue& value = structure.fields[field.index];
+        const DraftArray* array = arrayIn(value);
+        return array != nullptr ? std::ranges::any_of(array->elements, isOrHas) : isOrHas(value);
+    });
+}
+
 }  // namespace
 
 void FormProblems::add(const ValueDraft& draft, std::string path, const Limits& limits) {
     if (!draft.trailing.empty()) {
         addOverride(*this, path, std::to_string(draft.trailing.size()) + " bytes follow the last field");
+    }
+    if (!hasOverrideOrEmbedded(draft.root)) {
+        return;
     }
     visitDraftStructs(draft.root, nullptr, path,
                       [&](const DraftStruct& structure, const FieldSpec* owner, const std::string& at) {

@@ -65,6 +65,13 @@ bool isEmbeddingField(const FieldSpec* field) {
            (field->type == FieldType::Records || field->type == FieldType::Bytes);
 }
 
+// Most messages have no such field, and then their drafts need no visit.
+bool hasEmbeddingField(const StructSpec& structure) {
+    return std::ranges::any_of(structure.fields, [](const FieldSpec& field) {
+        return field.structure != nullptr ? hasEmbeddingField(*field.structure) : isEmbeddingField(&field);
+    });
+}
+
 DraftStruct collapsedStruct(const DraftStruct& structure);
 
 DraftValue collapsedValue(const FieldSpec& field, const DraftValue& value) {
@@ -149,6 +156,9 @@ const std::shared_ptr<const MessageLayout>& embeddedVersionLayout() {
 }
 
 void expandBody(ValueDraft& body, int version, const DraftContext& context) {
+    if (!hasEmbeddingField(body.spec->root)) {
+        return;
+    }
     const DocumentContext document = context.document();
     FormBatchReader reader(document.limits, automaticTimesOf(*body.spec, context));
     std::string path;
@@ -175,6 +185,9 @@ DraftValue expandedValue(const MessageSpec& message, const FieldSpec& field, con
 }
 
 bool encodeBatches(ValueDraft& body, std::int64_t nowMs) {
+    if (!hasEmbeddingField(body.spec->root)) {
+        return false;
+    }
     bool isExpanded = false;
     std::string path;
     visitDraftStructs(body.root, nullptr, path, [&](DraftStruct& structure, const FieldSpec* owner, const auto&) {

@@ -126,10 +126,17 @@ void ResponseEditing::resetToOriginal() {
 }
 
 void ResponseEditing::open(MakeCopy make, const SharedTab& request) {
+    const auto form = std::make_shared<ComposedRequest>();  // the tab stores one copy and edits another
     m_copying.start(
         this,
-        [make = std::move(make), context = m_current.context().frozen()](const CancelToken&) { return make(context); },
-        [this, request](const Result<ResponseCopy>& copy) {
+        [make = std::move(make), context = m_current.context().frozen(), form](const CancelToken&) {
+            Result<ResponseCopy> copy = make(context);
+            if (copy) {
+                *form = copy->message->clone();
+            }
+            return copy;
+        },
+        [this, request, form](const Result<ResponseCopy>& copy) {
             if (!copy) {
                 m_parts.header.setResponse(m_current->isResponse());
                 m_parts.messages.showMessage(
@@ -137,7 +144,11 @@ void ResponseEditing::open(MakeCopy make, const SharedTab& request) {
                     tr("The response cannot be edited: %1.").arg(QString::fromStdString(copy.error().text())));
                 return;
             }
-            const SharedTab tab = m_parts.tabs.makeTab(copy->message->clone());
+            const SharedTab tab = m_parts.tabs.makeTab(copy->message);
+            if (!form->raw && form->header && form->body) {
+                tab->draft =
+                    m_current.draft().makeContent(std::move(*form->header), std::move(*form->body), form->version);
+            }
             tab->stored.original = copy->original;
             tab->otherSide = request;
             if (request != nullptr) {

@@ -8,6 +8,7 @@
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/draft_form.h"
 #include "ui/inspector/inspector.h"
+#include "ui/models/base/pool_release.h"
 #include "ui/pages/compose/request/delivery_bar.h"
 #include "ui/pages/compose/request/request_pane.h"
 #include "ui/pages/compose/request/target_box.h"
@@ -76,17 +77,24 @@ TabController::TabController(CurrentTab& current, RequestPane& request, TargetBo
     connect(&target, &QComboBox::currentTextChanged, this, &TabController::keepCurrent);
 }
 
+int TabController::formApiOf(const ComposedRequest& request) const {
+    const ApiInfo* api = m_current.draft().registry().api(request.apiKey);
+    // Raw bytes need some form to return to.
+    return api == nullptr || api->request.isEmpty() ? api_key::kMetadata : request.apiKey;
+}
+
 SharedTab TabController::makeTab(ComposedRequest request) const {
-    if (const ApiInfo* api = m_current.draft().registry().api(request.apiKey);
-        api == nullptr || api->request.isEmpty()) {
-        request.apiKey = api_key::kMetadata;  // raw bytes need some form to return to
-    }
+    request.apiKey = static_cast<std::int16_t>(formApiOf(request));
+    return makeTab(std::make_shared<const ComposedRequest>(std::move(request)));
+}
+
+SharedTab TabController::makeTab(std::shared_ptr<const ComposedRequest> request) const {
     auto tab = std::make_shared<RequestTab>();
-    tab->apiKey = request.apiKey;
-    tab->version = request.version;
-    tab->stored.isExample = !request.body;
+    tab->apiKey = formApiOf(*request);
+    tab->version = request->version;
+    tab->stored.isExample = !request->body;
     tab->stored.isPreview = true;
-    tab->stored.request = std::make_shared<const ComposedRequest>(std::move(request));
+    tab->stored.request = std::move(request);
     return tab;
 }
 
@@ -249,14 +257,22 @@ void TabController::capture() {
     }
     const DraftModel& draft = m_current.draft();
     StoredTab& stored = m_current->stored;
-    stored.request = std::make_shared<const ComposedRequest>(
-        ComposedRequest{.apiKey = static_cast<std::int16_t>(m_current->apiKey),
-                        .version = static_cast<std::int16_t>(draft.version()),
-                        .target = m_target.value().toStdString(),
-                        .header = draft.writtenHeader().clone(),
-                        .body = draft.storedBody().clone(),
-                        .raw = draft.editedBytes() != nullptr ? std::optional(*draft.editedBytes()) : std::nullopt,
-                        .delivery = m_delivery.delivery()});
+    ComposedRequest request{.apiKey = static_cast<std::int16_t>(m_current->apiKey),
+                            .version = static_cast<std::int16_t>(draft.version()),
+                            .target = m_target.value().toStdString(),
+                            .header = draft.writtenHeader().clone(),
+                            .body = {},
+                            .raw = draft.editedBytes() != nullptr ? std::optional(*draft.editedBytes()) : std::nullopt,
+                            .delivery = m_delivery.delivery()};
+    const auto settingsOf = [](const ComposedRequest& one) {
+        return std::tie(one.apiKey, one.version, one.target, one.raw, one.delivery);
+    };
+    // Copying a large body takes long.
+    if (std::exchange(m_current->capturedRevision, draft.revision()) != draft.revision() ||
+        settingsOf(request) != settingsOf(*stored.request)) {
+        request.body = draft.storedBody().clone();
+        releaseOnPool(std::exchange(stored.request, std::make_shared<const ComposedRequest>(std::move(request))));
+    }
     stored.timeout = m_delivery.timeout();
     stored.isExample = m_current.isUntouched();
     stored.assertions = m_current->link->assertions;
@@ -313,7 +329,7 @@ void TabController::addNew() {
 void TabController::duplicate() {
     keepCurrent();
     capture();
-    const SharedTab copy = makeTab(m_current->stored.request->clone());
+    const SharedTab copy = makeTab(m_current->stored.request);
     copy->stored = m_current->stored;
     copy->link->assertions = copy->stored.assertions;
     add(copy);
@@ -407,7 +423,7 @@ StoredTabs TabController::collect() {
 }
 
 SharedTab TabController::restoredTab(const StoredTab& stored) {
-    SharedTab tab = makeTab(stored.request->clone());
+    SharedTab tab = makeTab(stored.request);
     tab->stored = stored;
     tab->isRestored = true;
     tab->responseOfEarlierRun = stored.lastResponse;

@@ -29,6 +29,7 @@ public:
 
     // Without a body, the tab has the example. It is not opened yet.
     SharedTab makeTab(ComposedRequest request) const;
+    SharedTab makeTab(std::shared_ptr<const ComposedRequest> request) const;
     SharedTab exampleTab(int apiKey, int version) const;  // a negative version: the newest common one
     // Shows a tab in place of `replaced`, else of a reusable one, else after the current one.
     void open(const SharedTab& tab, SharedTab replaced = nullptr);
@@ -60,6 +61,7 @@ private:
     void add(const SharedTab& tab);
     SharedTab ownerOf(const SharedTab& step) const;  // the step in the tab bar; null: it is not open
     void discard(const SharedTab& tab);
+    int formApiOf(const ComposedRequest& request) const;
     void loadDraft(RequestTab& tab);
     void followEdit();
     bool hasUnsavedEdits(const RequestTab& tab);

@@ -26,12 +26,19 @@ struct ResponseChanges::Outcome {
     Result<std::string> rule;
 };
 
-ResponseChanges::ResponseChanges(CurrentTab& current, QWidget* parent)
-    : QWidget(parent)
-    , m_current(current)
-    , m_comparison(new ComparisonView(this))
-    , m_rule(new QPlainTextEdit)
-    , m_rulePanel(new TitledPanel(tr("Proxy rule"), m_rule, this)) {
+ResponseChanges::ResponseChanges(CurrentTab& current, QWidget* parent) : QWidget(parent), m_current(current) {
+    m_delay.setSingleShot(true);
+    m_delay.setInterval(kChangesTypingPauseMs);
+    m_delay.callOnTimeout(this, &ResponseChanges::start);
+}
+
+void ResponseChanges::createViews() {
+    if (m_comparison != nullptr) {
+        return;
+    }
+    m_comparison = new ComparisonView(this);
+    m_rule = new QPlainTextEdit;
+    m_rulePanel = new TitledPanel(tr("Proxy rule"), m_rule, this);
     m_comparison->hideBytes(new QWidget);
     m_comparison->setFrameShape(QFrame::StyledPanel);
     m_comparison->setAutoFillBackground(true);
@@ -47,12 +54,13 @@ ResponseChanges::ResponseChanges(CurrentTab& current, QWidget* parent)
     layout->setSpacing(Metrics::Spacing / 2);
     layout->addWidget(m_comparison, kChangesStretch);
     layout->addWidget(m_rulePanel, 1);
-    m_delay.setSingleShot(true);
-    m_delay.setInterval(kChangesTypingPauseMs);
-    m_delay.callOnTimeout(this, &ResponseChanges::start);
+    clear();
 }
 
 void ResponseChanges::clear() {
+    if (m_comparison == nullptr) {
+        return;
+    }
     m_comparison->showNote(tr("Edit the response to see your changes here."));
     m_comparison->bar().setHeading(tr("No changes"));
     m_rule->clear();
@@ -60,13 +68,14 @@ void ResponseChanges::clear() {
 }
 
 QString ResponseChanges::shownRule() const {
-    return m_rule->toPlainText();
+    return m_rule != nullptr ? m_rule->toPlainText() : QString();
 }
 
 void ResponseChanges::followEdit() {
     m_work.cancel();
     m_isRuleRequested = false;
     if (m_current.tab() != nullptr && m_current->isResponse()) {
+        createViews();
         m_delay.start();
     } else {
         m_delay.stop();

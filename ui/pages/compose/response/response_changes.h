@@ -34,13 +34,14 @@ Q_SIGNALS:
 private:
     struct Outcome;
 
+    void createViews();
     void start();
     void showOutcome(const Outcome& outcome);
 
     CurrentTab& m_current;
-    ComparisonView* m_comparison;
-    QPlainTextEdit* m_rule;
-    TitledPanel* m_rulePanel;
+    ComparisonView* m_comparison = nullptr;  // these three are created for the first tab that edits a response
+    QPlainTextEdit* m_rule = nullptr;
+    TitledPanel* m_rulePanel = nullptr;
     QTimer m_delay;
     LatestWork m_work;
     bool m_isRuleRequested = false;

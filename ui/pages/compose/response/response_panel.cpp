@@ -75,7 +75,16 @@ bool isListResponse(const std::shared_ptr<const ValueTree>& response) {
     if (!body.isValid() || body.kind() != NodeKind::Struct || body.findField("memberId")) {
         return false;
     }
-    return response->nodes.size() > kMaxCountedNodes || MessageTable::of(body)->rowCount() > 1;
+    return response->nodes.size() > kMaxCountedNodes || !response->sparse.empty() ||
+           MessageTable::of(body)->rowCount() > 1;
+}
+
+// Its summary visits every element.
+bool isSlowToSummarize(const std::shared_ptr<const ValueTree>& message) {
+    constexpr std::size_t kMaxSummarizedNodes = 50'000;
+    constexpr std::size_t kMaxSummarizedBytes = 200'000;  // with a long array, whose elements have no nodes yet
+    return message != nullptr && (message->nodes.size() > kMaxSummarizedNodes ||
+                                  (!message->sparse.empty() && message->bytes->size() > kMaxSummarizedBytes));
 }
 
 }  // namespace
@@ -185,7 +194,7 @@ void ResponsePanel::showClusters(const TabResponse& shown, const TabResponse* co
     }
     const SendResult& other = counterpart->result;
     const SchemaRegistry& registry = m_context.registry();
-    const std::string line = exchangeInfoOfTrees(registry, *other.exchange, other.request, other.response);
+    const std::string line = summaryOf(other, m_counterpartSummary);
     QString info = line.empty() ? outcomeText(registry, *other.exchange) : QString::fromStdString(line);
     if (const WriteOutcome write = writeOutcomeOf(registry, other);
         other.exchange->failure && write == WriteOutcome::Unknown) {
@@ -260,6 +269,8 @@ void ResponsePanel::showResult(const SendResult& result, const QString& when) {
     m_isPrevious = false;
     m_when = when;
     showTitle();
+    m_summary.cancel();
+    m_counterpartSummary.cancel();
     showMeaning(result);
     m_meaning->setToolTip(
         QStringList{factsText(exchange), QString::fromStdString(result.routing)}.join(u'\n').trimmed());
@@ -291,11 +302,39 @@ Inspector::View ResponsePanel::viewFor(const OpenDocument& document) const {
     return isListResponse(document.message()) ? m_views->tableView() : TreeAndHex;
 }
 
+// For a large exchange it returns a placeholder, and replaces that in the message later, wherever it then stands.
+std::string ResponsePanel::summaryOf(const SendResult& result, LatestWork& work) {
+    if (!isSlowToSummarize(result.request) && !isSlowToSummarize(result.response)) {
+        return exchangeInfoOfTrees(m_context.registry(), *result.exchange, result.request, result.response);
+    }
+    const QString outcome = visibleText(outcomeText(m_context.registry(), *result.exchange));
+    const QString placeholder = tr("%1 · summarizing…").arg(outcome);
+    work.start(
+        this,
+        [context = m_context.frozen(), result](const CancelToken& cancel) {
+            return cancel.isCancelled()
+                       ? std::string()
+                       : exchangeInfoOfTrees(context.registry(), *result.exchange, result.request, result.response);
+        },
+        [this, outcome, placeholder, isOwn = &work == &m_summary](const std::string& line) {
+            const QString summary = line.empty() ? outcome : visibleText(QString::fromStdString(line));
+            if (!isOwn) {
+                m_meaning->setNextStep(m_meaning->nextStep().replace(placeholder, summary));
+                return;
+            }
+            m_meaning->setCause(m_meaning->cause().replace(placeholder, summary));
+            if (m_withoutAssertions) {
+                m_withoutAssertions->text.replace(placeholder, summary);
+            }
+        });
+    return placeholder.toStdString();
+}
+
 void ResponsePanel::showMeaning(const SendResult& result) {
     const SchemaRegistry& registry = m_context.registry();
     const Exchange& exchange = *result.exchange;
     const QString outcome = outcomeText(registry, exchange);
-    const std::string line = exchangeInfoOfTrees(registry, exchange, result.request, result.response);
+    const std::string line = summaryOf(result, m_summary);
     const QString info = visibleText(line.empty() ? outcome : QString::fromStdString(line));
     const WriteOutcome write = writeOutcomeOf(registry, result);
     const QString writeText = QString::fromUtf8(writeOutcomeText(write));
@@ -350,6 +389,8 @@ void ResponsePanel::addNote(const QString& note) {
 
 void ResponsePanel::clear(const QString& reason) {
     m_answered.reset();
+    m_summary.cancel();
+    m_counterpartSummary.cancel();
     m_exchange = nullptr;
     m_cluster = {};
     m_prefersDiff = false;

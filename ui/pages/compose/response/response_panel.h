@@ -3,6 +3,7 @@
 #include "core/workbench/send_request.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/entity_names.h"
+#include "ui/models/base/pool_work.h"
 #include "ui/models/base/reading_context.h"
 #include "ui/pages/compose/tabs/request_tab_bar.h"
 #include "ui/widgets/status_kind.h"
@@ -60,6 +61,7 @@ private:
         StatusKind kind = StatusKind::Neutral;
         QString text;
     };
+    std::string summaryOf(const SendResult& result, LatestWork& work);
     void showMeaning(const SendResult& result);
     void showTitle();
     void showClusters(const TabResponse& shown, const TabResponse* counterpart);
@@ -75,6 +77,8 @@ private:
     QLabel* m_position = nullptr;
     QToolButton* m_older = nullptr;
     QToolButton* m_newer = nullptr;
+    LatestWork m_summary;
+    LatestWork m_counterpartSummary;
     Request m_inForm;
     std::optional<Request> m_answered;           // nothing: there is no result
     std::shared_ptr<const Exchange> m_exchange;  // of that result
