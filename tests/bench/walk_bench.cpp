@@ -226,6 +226,7 @@ int main(int argc, char** argv) {
     if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) {
         qputenv("QT_QPA_PLATFORM", "offscreen");
     }
+    qputenv("QT_LOGGING_RULES", "default.warning=false");  // about what that platform does not support
     std::ignore = std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ);
     QApplication application(argc, argv);
     applyStyle(application, Theme::Light, kStandardFontSize);

@@ -2,14 +2,12 @@
 #include "core/text/groups/finding_text.h"
 
 #include "core/text/formats/assignment_text.h"
-#include "ui/forms/severity_kind.h"
 #include "ui/parts/diagnosis_dialog.h"
-#include "ui/style/icons.h"
+#include "ui/parts/finding_list_model.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/behaviour/font_follower.h"
-#include "ui/widgets/status_kind.h"
 #include "ui/widgets/tables/list_placeholder.h"
-#include "ui/widgets/tables/text_table.h"
+#include "ui/widgets/tables/plain_table.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -45,15 +43,15 @@ QString findingAdviceText(const Finding& finding) {
 
 FindingsPanel::FindingsPanel(QWidget* parent)
     : QFrame(parent)
-    , m_model(new TextTable({{"finding", tr("Finding")}, {"subject", tr("Subject")}, {"details", tr("Details")}}, 0, 0,
-                            this))
-    , m_table(m_model->makeView("findings", tr("Findings"), this))
+    , m_model(new FindingListModel(this))
+    , m_table(makePlainTable(*m_model, "findings", tr("Findings"), this))
     , m_placeholder(new ListPlaceholder(*m_table, {}))
     , m_advice(new QLabel(this))
     , m_details(new QHBoxLayout)
     , m_evidence(new QLabel(this))
     , m_links(new FindingLinks(this)) {
     setFrameShape(QFrame::StyledPanel);
+    growColumns(*m_table);
     followFont(*m_table, [this] { fitTable(); });
     m_advice->setWordWrap(true);
     m_advice->setTextFormat(Qt::PlainText);
@@ -93,38 +91,30 @@ void FindingsPanel::fitTable() {
 
 void FindingsPanel::setFindings(const std::shared_ptr<const std::vector<Finding>>& all) {
     m_placeholder->setText(all != nullptr ? tr("No findings") : tr("Analysing…"));
-    std::vector<Finding> findings = all != nullptr ? *all : std::vector<Finding>();
-    if (findings == m_findings) {
+    const auto next = all != nullptr ? all : std::make_shared<const std::vector<Finding>>();
+    if (next.get() == &m_model->findings() || *next == m_model->findings()) {
         return;
     }
+    const std::vector<Finding>& findings = *next;
     const int before = m_table->currentIndex().row();
     const auto same = std::ranges::find_if(findings, [&](const Finding& finding) {
-        const Finding* selected = before >= 0 ? &m_findings[static_cast<std::size_t>(before)] : nullptr;
+        const Finding* selected = before >= 0 ? &m_model->findings()[static_cast<std::size_t>(before)] : nullptr;
         return selected != nullptr && finding.code == selected->code && finding.subject == selected->subject &&
                finding.cause == selected->cause && finding.effectOf == selected->effectOf &&
                finding.severity == selected->severity;
     });
     const int selected = same != findings.end() ? static_cast<int>(same - findings.begin()) : 0;
-    m_findings = std::move(findings);
-    std::vector<QStringList> rows;
-    for (const Finding& finding : m_findings) {
-        rows.push_back({QString::fromStdString(finding.title), QString::fromStdString(subjectText(finding)),
-                        QString::fromStdString(finding.message) +
-                            (finding.certainty == Certainty::Inferred ? tr(" (inferred)") : QString())});
-    }
-    m_model->setTexts(rows);
+    m_model->setFindings(next);
     fitTable();
-    for (int row = 0; row < m_model->rowCount(); ++row) {
-        const StatusKind kind = kindOf(m_findings[static_cast<std::size_t>(row)].severity);
-        m_model->item(row)->setIcon(icon(statusIconName(kind), statusIconRole(kind)));
-        m_model->item(row)->setToolTip(QString::fromStdString(m_findings[static_cast<std::size_t>(row)].code));
-        m_model->item(row)->setAccessibleDescription(statusName(kind));
-    }
     if (selected != before) {
         m_table->setCurrentIndex(m_model->index(selected, 0));
     }
     showSelected();
     Q_EMIT findingsChanged();
+}
+
+const std::vector<Finding>& FindingsPanel::findings() const {
+    return m_model->findings();
 }
 
 // Links get their colour when the text is parsed.
@@ -138,7 +128,7 @@ void FindingsPanel::changeEvent(QEvent* event) {
 
 Finding FindingsPanel::selected() const {
     const auto row = static_cast<std::size_t>(m_table->currentIndex().row());
-    return row < m_findings.size() ? m_findings[row] : Finding();
+    return row < findings().size() ? findings()[row] : Finding();
 }
 
 void FindingsPanel::showSelected() {

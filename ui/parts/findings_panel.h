@@ -10,8 +10,8 @@ class QTableView;
 
 namespace brokerscope {
 
+class FindingListModel;
 class ListPlaceholder;
-class TextTable;
 
 // The findings of a source, with the advice and the evidence of the selected one. GUI thread.
 class FindingsPanel : public QFrame {
@@ -24,7 +24,7 @@ public:
     void setStandalone();
     // Null: they are not known yet.
     void setFindings(const std::shared_ptr<const std::vector<Finding>>& all);
-    const std::vector<Finding>& findings() const { return m_findings; }
+    const std::vector<Finding>& findings() const;
     QTableView& table() const { return *m_table; }
     QLabel& evidenceLinks() const { return *m_evidence; }
 
@@ -43,8 +43,7 @@ private:
     void showSelected();
     void fitTable();
 
-    std::vector<Finding> m_findings;
-    TextTable* m_model;
+    FindingListModel* m_model;
     QTableView* m_table;
     ListPlaceholder* m_placeholder;
     QLabel* m_advice;

@@ -2,6 +2,9 @@
 
 #include "core/exchange/local_clock.h"
 #include "core/workbench/groups/watched_cluster.h"
+#include "ui/models/base/pool_release.h"
+
+#include <QTimer>
 
 namespace brokerscope {
 
@@ -9,10 +12,11 @@ InvestigationFeed::InvestigationFeed(const ReadingContext& context, QString name
                                      TextLogOptions logs)
     : m_context(context)
     , m_name(std::move(name))
-    , m_investigation(context.registry(), std::move(sources),
-                      {.options = {.limits = context.limits(), .logs = std::move(logs)},
-                       .goal = InvestigationGoal::Views,
-                       .publish = [this](const SharedSnapshot& snapshot) { post(snapshot); }}) {}
+    , m_investigation(std::make_shared<Investigation>(
+          context.registry(), std::move(sources),
+          InvestigationSetup{.options = {.limits = context.limits(), .logs = std::move(logs)},
+                             .goal = InvestigationGoal::Views,
+                             .publish = [this](const SharedSnapshot& snapshot) { post(snapshot); }})) {}
 
 InvestigationFeed::~InvestigationFeed() {
     cancel();
@@ -22,6 +26,11 @@ InvestigationFeed::~InvestigationFeed() {
     if (m_thread.joinable()) {
         m_thread.join();
     }
+    if (!isLive()) {
+        // Freeing the exchanges of a large capture takes long. By then the pages have let go of them.
+        QTimer::singleShot(0, QThreadPool::globalInstance(),
+                           [held = std::move(m_investigation)]() mutable { releaseOnPool(std::move(held)); });
+    }
 }
 
 void InvestigationFeed::start() {
@@ -29,9 +38,9 @@ void InvestigationFeed::start() {
         return;
     }
     m_thread = std::thread([this] {
-        m_investigation.run(m_cancel);
+        m_investigation->run(m_cancel);
         if (!isLive()) {
-            m_investigation.finish();
+            m_investigation->finish();
         }
     });
 }

@@ -26,11 +26,12 @@ public:
     void cancel() { m_cancel.cancel(); }  // of files: what was read stays
 
     const QString& name() const { return m_name; }
-    const InvestigationSources& sources() const { return m_investigation.sources(); }
+    const InvestigationSources& sources() const { return m_investigation->sources(); }
     bool isLive() const { return sources().isLive(); }
     bool isPaused() const { return snapshot().cluster.pausedMs >= 0; }
     bool isReading() const { return !isLive() && !snapshot().isFinished && !snapshot().files.isFollowing; }
     const InvestigationSnapshot& snapshot() const { return *m_snapshot; }  // valid until the next changed()
+    const SharedSnapshot& sharedSnapshot() const { return m_snapshot; }    // for another thread
     std::vector<Finding> findings() const;
     // The present moment on the clock of the events, in ms since 1970; of files, that of the last event. It stands
     // still during a pause.
@@ -38,7 +39,7 @@ public:
 
     // For what is behind evidence. Of a live source, only evidence with a feed above 0 is in the files.
     std::shared_ptr<const ExchangeStore> exchanges() const;
-    std::shared_ptr<const KeptGroups> files() const { return m_investigation.fileReader(); }
+    std::shared_ptr<const KeptGroups> files() const { return m_investigation->fileReader(); }
 
     WatchedCluster* cluster() const;  // null: none
     // The group that the user looks at; empty: none.
@@ -55,8 +56,8 @@ private:
 
     ReadingContext m_context;  // keeps the registry
     QString m_name;
-    Investigation m_investigation;  // its thread's, once that runs
-    SharedSnapshot m_snapshot = m_investigation.snapshot();
+    std::shared_ptr<Investigation> m_investigation;  // its thread's, once that runs
+    SharedSnapshot m_snapshot = m_investigation->snapshot();
     CancelToken m_cancel;
     std::thread m_thread;
 };

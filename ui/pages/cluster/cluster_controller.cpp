@@ -34,7 +34,11 @@ ClusterController::ClusterController(PageContext& context)
     connect(
         session, &ClusterSession::connected, this, [this] { show({}); }, Qt::QueuedConnection);
     connect(&session->monitor(), &ConnectionMonitor::healthChanged, this, &ClusterController::showAttention);
-    m_refresh.callOnTimeout(this, &ClusterController::showAttention);
+    m_refresh.callOnTimeout(this, [this] {
+        if (!m_attention.isRunning()) {
+            showAttention();
+        }
+    });
     connect(&m_page->attention(), &AttentionPanel::linkActivated, this, &ClusterController::follow);
     connect(m_page, &ClusterPage::connectRequested, this, [&context](const QString& bootstrap) {
         context.workspace.select(SourceId::Live);
@@ -75,10 +79,19 @@ void ClusterController::showAttention() {
     const auto& cluster = m_page->view().snapshot;
     if (!isShown() || cluster == nullptr) {
         m_refresh.stop();
+        m_attention.cancel();
         return;
     }
     m_refresh.start(kRefreshInterval);
-    auto items = attentionItems(*cluster, context().workspace.feed(SourceId::Live)->snapshot());
+    m_attention.start(
+        this,
+        [cluster, groups = context().workspace.feed(SourceId::Live)->sharedSnapshot()](const CancelToken& cancel) {
+            return cancel.isCancelled() ? std::vector<AttentionItem>() : attentionItems(*cluster, *groups);
+        },
+        [this](const std::vector<AttentionItem>& items) { showAttentionItems(items); });
+}
+
+void ClusterController::showAttentionItems(std::vector<AttentionItem> items) {
     if (context().session.monitor().health() != StatusKind::Ok) {
         std::erase_if(items, [](const AttentionItem& item) { return item.kind < StatusKind::Warning; });
         items.push_back(

@@ -23,11 +23,13 @@ protected:
 private:
     void explainFailure();
     void showAttention();
+    void showAttentionItems(std::vector<AttentionItem> items);
     void follow(const AttentionItem& item);
 
     ClusterPage* m_page;
     QTimer m_refresh;                               // snapshots may come many times a second
     ExchangeId m_beforeAttempt = ExchangeId::None;  // the last one before connecting
+    LatestWork m_attention;
     LatestWork m_hintSearch;
 };
 

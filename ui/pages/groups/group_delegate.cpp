@@ -115,10 +115,10 @@ void GroupDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->restore();
 }
 
-QSize GroupDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
+// The list asks at each change of a row, and has no use for a width.
+QSize GroupDelegate::sizeHint(const QStyleOptionViewItem& /*option*/, const QModelIndex& index) const {
     const bool isHeading = !index.parent().isValid() && index.row() > 0;
-    return {QStyledItemDelegate::sizeHint(option, index).width(),
-            isHeading ? rowHeight() + 2 : rowHeight() + kLineRoom};
+    return {0, isHeading ? rowHeight() + 2 : rowHeight() + kLineRoom};
 }
 
 }  // namespace brokerscope

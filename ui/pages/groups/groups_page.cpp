@@ -63,6 +63,10 @@ std::chrono::milliseconds frameInterval(const TimelineView& view) {
     return !rebalances.empty() && rebalances.back().span.toMs == kStillGoing ? kRebalancing : kWithoutSnapshots;
 }
 
+std::vector<EventSentence> brokerEventsOf(const InvestigationSnapshot& snapshot) {
+    return snapshot.findings != nullptr ? brokerEvents(*snapshot.findings, {}) : std::vector<EventSentence>();
+}
+
 }  // namespace
 
 GroupsPage::GroupsPage(const SchemaRegistry& registry, QWidget* parent)
@@ -226,6 +230,7 @@ void GroupsPage::setFeed(InvestigationFeed* feed) {
     m_allGroups->clear();
     m_range = {};
     m_hasList = false;
+    m_assessor.cancel();
     m_empty->clearProblem();
     m_refreshedMs = 0;
     m_feed = feed;
@@ -270,7 +275,7 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     }
     if (now.findings != before.findings || now.groups != before.groups) {
         findings().setFindings(now.findingsOf(m_selection.group()));
-        timeline().setBrokerEvents(brokerEvents(m_feed->findings(), {}));
+        timeline().setBrokerEvents(brokerEventsOf(now));
         updateShown();
         refreshAll();
     }
@@ -278,9 +283,8 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     if (togglesPause && m_now != nullptr) {
         takeChanges({m_selection.group()});
     }
-    if (now.findings != before.findings || now.lags != before.lags || now.isFinished || togglesPause ||
-        history.wholePartitions != before.cluster.history.wholePartitions) {
-        refreshList();
+    if (now.groups == before.groups && GroupAssessor::isOutdated(before, now)) {
+        m_assessor.assess(*m_feed);
     }
     if (now.failure() != before.failure()) {
         showFailure(now.failure());
@@ -332,7 +336,7 @@ void GroupsPage::showFailure(const std::string& message) {
 
 void GroupsPage::takeListings(const std::vector<GroupListing>& groups) {
     m_hasList = true;
-    refreshList();
+    m_assessor.assessNow(*m_feed);
     chooseGroup(QString::fromStdString(m_selection.requested()));
     const GroupSelection::Listing listing{
         .isLive = m_feed->isLive(),
@@ -374,7 +378,7 @@ void GroupsPage::showGroup() {
     m_panels->setCurrentWidget(showsAllGroups() ? static_cast<QWidget*>(m_allGroups) : m_panel);
     joinLag();
     findings().setFindings({});
-    timeline().setBrokerEvents(m_feed ? brokerEvents(m_feed->findings(), {}) : std::vector<EventSentence>());
+    timeline().setBrokerEvents(m_feed ? brokerEventsOf(m_feed->snapshot()) : std::vector<EventSentence>());
     timeline().setTimeline(current(), isLive, m_now);
     timeline().refresh(current(), nowMs(), m_now);
     timeline().setChosenRange(m_range);
@@ -453,20 +457,16 @@ void GroupsPage::tick() {
                                                            : m_picker->visibleGroups());
         }
         const bool hasSilence = m_now != nullptr && m_now->firstSilent() != nullptr;
-        if (now - m_listedMs >= (showsAllGroups() || hasSilence ? kFastListMs : kListMs)) {
-            refreshList();
+        if (now - m_assessor.assessedMs() >= (showsAllGroups() || hasSilence ? kFastListMs : kListMs)) {
+            m_assessor.assess(*m_feed);
         }
         refreshStory();
     }
     timeline().refresh(current(), now, m_now);
 }
 
-void GroupsPage::refreshList() {
-    if (!m_feed) {
-        return;
-    }
-    m_listedMs = m_feed->nowMs();
-    m_picker->setGroups(assessGroups(m_feed->snapshot(), m_feed->isLive() ? std::optional(m_listedMs) : std::nullopt));
+void GroupsPage::showList(std::vector<GroupHealth> groups) {
+    m_picker->setGroups(std::move(groups));
     refreshAllGroups();
 }
 

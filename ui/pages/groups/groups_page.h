@@ -6,6 +6,7 @@
 #include "ui/pages/groups/group_evidence.h"
 #include "ui/pages/groups/group_panel.h"
 #include "ui/pages/groups/group_picker.h"
+#include "ui/pages/groups/models/group_assessor.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/timeline_bar.h"
 #include "ui/parts/investigation_feed.h"
@@ -97,7 +98,7 @@ private:
     void refreshFacts();
     void placeUnlistedBar(bool isBesideGroups);
     void updateShown();
-    void refreshList();
+    void showList(std::vector<GroupHealth> groups);
     void refreshAllGroups();  // from the list as it is
     void joinLag();
     void showFinding(const Finding& finding);
@@ -108,7 +109,7 @@ private:
     GroupSelection m_selection;
     bool m_hasList = false;  // the feed has said which groups there are
     std::int64_t m_refreshedMs = 0;
-    std::int64_t m_listedMs = 0;
+    GroupAssessor m_assessor{std::bind_front(&GroupsPage::showList, this)};
     GroupTimelines* m_timelines = nullptr;
     GroupPicker* m_picker = nullptr;
     GroupsSourceBar* m_sourceBar = nullptr;

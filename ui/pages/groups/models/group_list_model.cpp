@@ -70,30 +70,38 @@ void GroupListModel::setStarred(std::optional<std::set<std::string>> groups) {
 void GroupListModel::merge(int family, std::vector<GroupHealth>&& groups) {
     Family& entries = m_families[static_cast<std::size_t>(family)];
     const QModelIndex heading = index(family + 1, 0);
-    std::size_t at = 0;
-    for (GroupHealth& group : groups) {
-        const GroupListing& listing = group.listing;
-        while (at < entries.size() && entries[at].listing.group < listing.group) {
-            beginRemoveRows(heading, static_cast<int>(at), static_cast<int>(at));
-            entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(at));
+    const auto nameOf = [](const GroupHealth& group) -> const std::string& { return group.listing.group; };
+    int row = 0;
+    const auto removeUpTo = [&](Family::iterator end) {
+        if (const auto last = static_cast<int>(end - entries.begin()) - 1; last >= row) {
+            beginRemoveRows(heading, row, last);
+            entries.erase(entries.begin() + row, end);
             endRemoveRows();
         }
-        const int row = static_cast<int>(at);
-        if (at == entries.size() || entries[at].listing.group != listing.group) {
-            beginInsertRows(heading, row, row);
-            entries.insert(entries.begin() + static_cast<std::ptrdiff_t>(at), std::move(group));
+    };
+    for (auto group = groups.begin(); group != groups.end();) {
+        removeUpTo(std::find_if(entries.begin() + row, entries.end(),
+                                [&](const GroupHealth& entry) { return nameOf(entry) >= nameOf(*group); }));
+        const auto entry = entries.begin() + row;
+        const auto endOfNew = std::find_if(group, groups.end(), [&](const GroupHealth& one) {
+            return entry != entries.end() && nameOf(one) >= nameOf(*entry);
+        });
+        if (const auto count = static_cast<int>(endOfNew - group); count > 0) {
+            beginInsertRows(heading, row, row + count - 1);
+            entries.insert(entry, std::make_move_iterator(group), std::make_move_iterator(endOfNew));
             endInsertRows();
-        } else if (entries[at] != group) {
-            entries[at] = std::move(group);
+            row += count;
+            group = endOfNew;
+            continue;
+        }
+        if (*entry != *group) {
+            *entry = std::move(*group);
             Q_EMIT dataChanged(index(row, 0, heading), index(row, 0, heading));
         }
-        ++at;
+        ++row;
+        ++group;
     }
-    if (at < entries.size()) {
-        beginRemoveRows(heading, static_cast<int>(at), static_cast<int>(entries.size()) - 1);
-        entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(at), entries.end());
-        endRemoveRows();
-    }
+    removeUpTo(entries.end());
 }
 
 QModelIndex GroupListModel::indexOf(const std::string& group) const {

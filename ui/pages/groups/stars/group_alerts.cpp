@@ -24,7 +24,10 @@ GroupAlerts::GroupAlerts(PageContext& context, const GroupStars& stars)
     connect(m_notifier, &GroupNotifier::notified, &context.status, [status = &context.status](const QString& message) {
         status->setPath(QTime::currentTime().toString(Qt::ISODate) + QStringLiteral(" · ") + message);
     });
-    connect(&context.session, &ClusterSession::replaced, this, [this] { m_changes = {}; });
+    connect(&context.session, &ClusterSession::replaced, this, [this] {
+        m_assessing.cancel();
+        m_changes = {};
+    });
 }
 
 NotifiedGroups GroupAlerts::scope() const {
@@ -54,23 +57,34 @@ void GroupAlerts::setWatching(bool isWatching) {
 }
 
 void GroupAlerts::check() {
-    std::vector<GroupHealth> groups;
-    if (m_timer.isActive()) {
+    if (!m_timer.isActive()) {
+        m_assessing.cancel();
+        takeGroups({}, false);
+    } else if (!m_assessing.isRunning()) {
         const InvestigationFeed& feed = *m_context.workspace.feed(SourceId::Live);
-        groups = assessGroups(feed.snapshot(), feed.nowMs());
+        m_assessing.start(
+            this,
+            [snapshot = feed.sharedSnapshot(), nowMs = feed.nowMs()](const CancelToken& /*cancel*/) {
+                return std::make_shared<const std::vector<GroupHealth>>(assessGroups(*snapshot, nowMs));
+            },
+            [this, isCurrent = feed.snapshot().cluster.isCurrent](const auto& groups) {
+                takeGroups(*groups, isCurrent);
+            });
     }
+}
+
+void GroupAlerts::takeGroups(const std::vector<GroupHealth>& groups, bool isCurrent) {
     const auto count = static_cast<int>(std::ranges::count(groups, GroupHealth::Section::Now, &GroupHealth::section));
     if (std::exchange(m_count, count) != count) {
         Q_EMIT countChanged();
     }
     if (!groups.empty()) {
-        notifyOfChanges(groups);
+        notifyOfChanges(groups, isCurrent);
     }
 }
 
-void GroupAlerts::notifyOfChanges(const std::vector<GroupHealth>& groups) {
-    const ClusterStatus& status = m_context.workspace.feed(SourceId::Live)->snapshot().cluster;
-    if (!status.isCurrent || m_context.session.isClusterGone()) {
+void GroupAlerts::notifyOfChanges(const std::vector<GroupHealth>& groups, bool isCurrent) {
+    if (!isCurrent || m_context.session.isClusterGone()) {
         m_changes.interrupt();
         return;
     }

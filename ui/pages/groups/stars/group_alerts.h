@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/models/base/pool_work.h"
 #include "ui/pages/groups/stars/now_changes.h"
 #include "ui/workspace/page_controller.h"
 
@@ -20,7 +21,7 @@ public:
     GroupAlerts(PageContext& context, const GroupStars& stars);
 
     void setWatching(bool isWatching);  // false: there is no watch, or it is paused
-    void check();                       // it does so by itself while there is a watch
+    void check();                       // on the thread pool; it does so by itself while there is a watch
     int count() const { return m_count; }
     NotifiedGroups scope() const;
     void setScope(NotifiedGroups scope);
@@ -30,12 +31,14 @@ Q_SIGNALS:
     void countChanged();
 
 private:
-    void notifyOfChanges(const std::vector<GroupHealth>& groups);
+    void takeGroups(const std::vector<GroupHealth>& groups, bool isCurrent);
+    void notifyOfChanges(const std::vector<GroupHealth>& groups, bool isCurrent);
 
     PageContext& m_context;
     const GroupStars& m_stars;
     GroupNotifier* m_notifier;
     NowChanges m_changes;
+    LatestWork m_assessing;
     QTimer m_timer;
     QElapsedTimer m_clock;
     int m_count = 0;

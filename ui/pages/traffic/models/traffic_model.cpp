@@ -25,6 +25,7 @@ namespace {
 constexpr qint64 kSliceMs = 8;     // half a frame
 constexpr qint64 kInsertMs = 100;  // views lay out and paint again for each batch
 constexpr std::size_t kRowsAtOnce = 256;
+constexpr std::size_t kMaxRowsInserted = 4096;  // they are sorted and merged in one turn
 // Of the filter in one piece of work: where it reads messages or texts, and where the summary is enough.
 constexpr std::size_t kRowsAsked = 256;
 constexpr std::uint64_t kRecordBytesAsked = 4'194'304;  // so that progress and the first hits show soon
@@ -74,7 +75,7 @@ void TrafficModel::lookOn() {
     dropEvicted();
     lookAtSome();
     const bool isFirst = shownCount() == 0 && !m_found.empty();
-    if (waitingCount() == 0 || isFirst || m_inserted.elapsed() >= kInsertMs) {
+    if (waitingCount() == 0 || isFirst || m_found.size() >= kMaxRowsInserted || m_inserted.elapsed() >= kInsertMs) {
         insertFound();
         Q_EMIT lookedOn();
     }
@@ -155,7 +156,7 @@ void TrafficModel::lookAtSome() {
             order().keyOf(*row);  // within this slice of time
             return matches(*row);
         });
-    } while (!isEnd && clock.elapsed() < kSliceMs);
+    } while (!isEnd && clock.elapsed() < kSliceMs && m_found.size() < kMaxRowsInserted);
     if (isEnd) {
         m_more.stop();
     } else {

@@ -139,12 +139,35 @@ void TrafficRows::insertSorted(const std::vector<Row>& rows) {
             insertAt(placeOf(row), {row});
         }
     } else {
+        std::vector<std::size_t> places(rows.size());
+        findPlaces(rows, places, at, m_rows.size());
+        auto listedEnd = std::ssize(m_rows);
         insertAt(m_rows.size(), rows);
         reorder([&] {
-            const auto first = m_rows.begin() + static_cast<std::ptrdiff_t>(at);
-            std::inplace_merge(first, m_rows.end() - std::ssize(rows), m_rows.end(), m_order.less());
+            auto merged = m_rows.end();
+            for (std::size_t row = rows.size(); row-- > 0;) {
+                const auto place = static_cast<std::ptrdiff_t>(places[row]);
+                merged = std::move_backward(m_rows.begin() + place, m_rows.begin() + listedEnd, merged);
+                *--merged = rows[row];
+                listedEnd = place;
+            }
         });
     }
+}
+
+// Each place narrows the search for the others. A plain merge would compare every listed row.
+void TrafficRows::findPlaces(std::span<const Row> sorted, std::span<std::size_t> places, std::size_t first,
+                             std::size_t end) const {
+    if (sorted.empty()) {
+        return;
+    }
+    const std::size_t middle = sorted.size() / 2;
+    const auto found =
+        std::upper_bound(m_rows.begin() + static_cast<std::ptrdiff_t>(first),
+                         m_rows.begin() + static_cast<std::ptrdiff_t>(end), sorted[middle], m_order.less());
+    places[middle] = static_cast<std::size_t>(found - m_rows.begin());
+    findPlaces(sorted.first(middle), places.first(middle), first, places[middle]);
+    findPlaces(sorted.subspan(middle + 1), places.subspan(middle + 1), places[middle], end);
 }
 
 void TrafficRows::insertAt(std::size_t at, const std::vector<Row>& rows) {

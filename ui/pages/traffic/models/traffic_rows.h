@@ -7,6 +7,7 @@
 #include <deque>
 #include <functional>
 #include <set>
+#include <span>
 #include <vector>
 
 namespace brokerscope {
@@ -74,6 +75,8 @@ private:
     std::size_t placeOf(const Row& row) const;
     void setAside(std::vector<Row>& rows);
     void insertSorted(const std::vector<Row>& rows);
+    void findPlaces(std::span<const Row> sorted, std::span<std::size_t> places, std::size_t first,
+                    std::size_t end) const;
     void insertAt(std::size_t at, const std::vector<Row>& rows);
     std::vector<Row> removeIf(const std::function<bool(const Row&)>& goes, std::size_t end);
     void reorder(const std::function<void()>& change);
