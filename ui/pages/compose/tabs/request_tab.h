@@ -59,8 +59,8 @@ struct RequestTab {
 
     int apiKey = -1;
     int version = -1;
-    StoredTab stored;           // for the current tab, as of the last TabController::capture()
-    DraftModel::Content draft;  // null until the tab is first shown
+    StoredTab stored;                    // for the current tab, as of the last TabController::capture()
+    DraftModel::Content draft;           // null until the tab is first shown
     std::uint64_t capturedRevision = 0;  // of that draft, in `stored`
     TreeViewState formView;
     std::shared_ptr<CollectionLink> link = std::make_shared<CollectionLink>();
