@@ -4,6 +4,7 @@
 #include "core/workbench/state/offsets_retention.h"
 #include "core/workbench/state/topic_existence.h"
 #include "core/workbench/topics/log_bounds.h"
+#include "ui/models/base/pool_release.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/topics/models/search_summary.h"
 #include "ui/pages/topics/models/topic_sources.h"
@@ -18,17 +19,6 @@
 #include <QDateTime>
 
 namespace brokerscope {
-
-namespace {
-
-// Freeing a large state takes too long for the GUI thread.
-void releaseOnPool(std::shared_ptr<ResumableFold> folding) {
-    if (folding != nullptr) {
-        QThreadPool::globalInstance()->start([folding = std::move(folding)]() mutable { folding.reset(); });
-    }
-}
-
-}  // namespace
 
 OverviewTab::OverviewTab(Workbench& workbench, ReadingContext context, TopicDirectory& directory, QWidget* parent)
     : QStackedWidget(parent)
