@@ -91,7 +91,7 @@ struct WrittenBatch {
     std::int64_t producerId = -1;
     std::int16_t producerEpoch = -1;
     std::int16_t attributes = 0;
-    std::optional<std::int32_t> lastOffsetDelta;  // of compacted ones
+    std::optional<std::int32_t> lastOffsetDelta = {};  // of compacted ones
 
     std::int32_t lastDelta() const { return lastOffsetDelta.value_or(static_cast<std::int32_t>(records.size()) - 1); }
 
