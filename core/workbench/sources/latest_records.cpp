@@ -153,9 +153,9 @@ QByteArrayView LatestRecords::storeKey(QByteArrayView key) {
     const auto size = static_cast<std::size_t>(key.size());
     if (m_keyBlocks.empty() || m_keyBlocks.back().capacity() - m_keyBlocks.back().size() < size) {
         m_keyBlocks.emplace_back().reserve(std::max(size, kKeyBlockBytes));
-        m_shared.bytes += m_keyBlocks.back().capacity();
+        m_shared.addBytes(m_keyBlocks.back().capacity());
     }
-    m_shared.bytes += kBytesPerKey;
+    m_shared.addBytes(kBytesPerKey);
     std::string& block = m_keyBlocks.back();
     block.append(key.begin(), key.end());
     return QByteArrayView(block).last(key.size());
@@ -166,13 +166,13 @@ LatestRecords::Slot LatestRecords::store(const BatchEntry& entry, BatchOrigin or
     if (m_free.empty()) {
         m_free.push_back(static_cast<Slot>(m_batches.size()));
         m_batches.emplace_back();
-        m_shared.bytes += kBytesPerBatch;
+        m_shared.addBytes(kBytesPerBatch);
     }
     const Slot slot = m_free.back();
     m_free.pop_back();
     auto bytes = std::make_shared<const ByteBuffer>(entry.bytes.begin(), entry.bytes.end());
     m_batches[slot] = {std::move(bytes), entry.offset, 1, kNoSlot, origin};
-    m_shared.bytes += entry.bytes.size();
+    m_shared.addBytes(entry.bytes.size());
     return slot;
 }
 

@@ -6,6 +6,7 @@
 #include <QByteArrayView>
 #include <QHash>
 
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <vector>
@@ -19,11 +20,17 @@ public:
     // What the partitions of one reading have in common.
     struct Shared {
         explicit Shared(const Limits& limits) : reader(limits), maxBytes(limits.state) {}
-        bool isFull() const { return bytes > maxBytes; }
+        void addBytes(std::uint64_t count) {
+            bytes += count;
+            peakBytes = std::max(peakBytes, bytes);
+        }
+        // It stays full, because records were left out from then on.
+        bool isFull() const { return peakBytes > maxBytes; }
 
         RecordReader reader;
         std::uint64_t maxBytes;
         std::uint64_t bytes = 0;  // that are stored
+        std::uint64_t peakBytes = 0;
         LatestCounts counts;
     };
 

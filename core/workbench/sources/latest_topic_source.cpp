@@ -18,7 +18,7 @@ std::optional<FetchProblem> LatestTopicSource::read(const TopicSink& sink) {
     LatestCounts& counts = m_shared.counts;
     if (m_shared.isFull()) {
         const std::string what = fmt::format("the memory for the latest records of {} keys ({} bytes)",
-                                             counts.latest + counts.tombstones, m_shared.bytes);
+                                             counts.latest + counts.tombstones, m_shared.peakBytes);
         m_refusal = failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_shared.maxBytes)}).value();
         return FetchProblem{*m_refusal};
     }
