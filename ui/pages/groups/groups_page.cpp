@@ -283,7 +283,7 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     if (togglesPause && m_now != nullptr) {
         takeChanges({m_selection.group()});
     }
-    if (now.groups == before.groups && GroupAssessor::isOutdated(before, now)) {
+    if (now.groups == before.groups && (now.isFinished || GroupAssessor::isOutdated(before, now))) {
         m_assessor.assess(*m_feed);
     }
     if (now.failure() != before.failure()) {

@@ -83,7 +83,7 @@ TEST_F(LookingAway, TheIconAndTheTitleCountTheGroupsUnderNowWhileThereIsAWatch) 
     const RailButton& groups = **std::ranges::find(buttons, pageTitle(Page::Groups), &RailButton::text);
 
     Q_EMIT window.groupsLink().backgroundChanged(0, false);
-    EXPECT_EQ(window.windowTitle().toStdString(), "(1) Brokerscope");
+    EXPECT_TRUE(QTest::qWaitFor([&] { return window.windowTitle() == u"(1) Brokerscope"; }));
     EXPECT_EQ(groups.accessibleName().toStdString(), "Groups, 1 needs attention");
     Q_EMIT window.groupsLink().backgroundChanged(0, true);
     EXPECT_EQ(window.windowTitle().toStdString(), "Brokerscope");

@@ -127,6 +127,7 @@ TEST_F(WindowOnACluster, TheClusterPageChecksTheGroupsAndLinksToThem) {
     m_window.showPage(Page::Cluster);
     EXPECT_NE(m_window.workspace().feed(SourceId::Live)->cluster(), nullptr);
     QTableView& table = m_window.findChild<AttentionPanel*>()->table();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return table.model()->rowCount() > 0; }));
     EXPECT_EQ(table.model()->index(0, 1).data().toString(), u"Checking…");
     table.selectRow(0);
     QTest::keyClick(&table, Qt::Key_Return);
