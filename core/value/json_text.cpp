@@ -25,7 +25,7 @@ struct ByteSpelling {
     bool mayNeedCode = false;  // it may begin a character that is written as \uXXXX
 };
 
-constexpr auto kByteSpellings = [] {
+constexpr auto makeByteSpellings() {
     std::array<ByteSpelling, UINT8_MAX + 1> spellings{};
     for (std::size_t byte = 0; byte < spellings.size(); ++byte) {
         const bool isLead =
@@ -36,7 +36,9 @@ constexpr auto kByteSpellings = [] {
         spellings[static_cast<unsigned char>(escape[0])] = {{'\\', escape[1]}, 2, false};
     }
     return spellings;
-}();
+}
+
+constexpr auto kByteSpellings = makeByteSpellings();
 
 // Escapes valid UTF-8 in blocks. Text that is JSON itself has a quote every few bytes, so a branch for each byte would
 // mostly be mispredicted.
