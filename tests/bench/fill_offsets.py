@@ -64,7 +64,7 @@ def send(frames):
 admin = AdminClient(SETTINGS)
 admin.create_topics([NewTopic(TOPIC, PARTITIONS, 1)], request_timeout=300)[TOPIC].result()
 held = Consumer(SETTINGS | {"group.id": beside_busy("scoring")})
-held.committed([TopicPartition(TOPIC, 0)], timeout=300)  # waits until the coordinator has loaded
+send(iter([commit_frame(beside_busy("scoring"), 1, 0)]))  # waits until the coordinator has loaded
 held.commit(offsets=[TopicPartition(TOPIC, 0, 10)], asynchronous=False)
 producer = Producer(SETTINGS | {"transactional.id": "scoring-tx", "transaction.timeout.ms": DAY_MS})
 producer.init_transactions(120)
