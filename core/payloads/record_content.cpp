@@ -3,6 +3,7 @@
 #include "core/base/strings/real_number.h"
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
+#include "core/base/strings/word_search.h"
 #include "core/payloads/formats/json_walker.h"
 #include "core/payloads/json_literal.h"
 #include "core/payloads/payload_decoder.h"
@@ -74,6 +75,14 @@ bool RecordContent::visitHeaders(const FieldVisitor& visit) const {
 
 bool RecordContent::visitText(const FieldVisitor& visit) const {
     return visitKey(visit) || visitValue(visit) || visitHeaders(visit);
+}
+
+bool RecordContent::headersMayContain(std::string_view word) const {
+    // What visitHeader() adds to their bytes.
+    const bool mayBeAdded = word.find_first_of(":\uFFFD") != std::string_view::npos ||
+                            word.find_first_not_of("-0123456789") == std::string_view::npos;
+    return m_record != nullptr &&
+           (mayBeAdded || m_record->large != nullptr || containsIgnoringCase(asText(m_record->headers), word));
 }
 
 bool RecordContent::visitPath(const FilterPath& path, const FieldVisitor& visit) const {

@@ -18,6 +18,8 @@ public:
     bool visitValue(const FieldVisitor& visit) const;
     bool visitHeaders(const FieldVisitor& visit) const;  // as name:value, and as name:number (headerNumber)
     bool visitText(const FieldVisitor& visit) const;     // all three
+    // False: no text of visitHeaders() contains the word, in any case.
+    bool headersMayContain(std::string_view word) const;
     // The values at a path that begins with key or value.
     bool visitPath(const FilterPath& path, const FieldVisitor& visit) const;
     // As FieldSource::mayPass(), for such a path.

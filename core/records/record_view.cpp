@@ -4,9 +4,21 @@
 #include "core/records/large_record.h"
 
 namespace brokerscope {
+namespace {
+
+// Nearly all names and values of headers have a length of one byte.
+SignedVarint readHeaderLength(ByteView bytes) {
+    constexpr std::uint8_t kContinuedOrNegative = 0x81;
+    if (!bytes.empty() && (bytes[0] & kContinuedOrNegative) == 0) {
+        return {bytes[0] / 2, 1};
+    }
+    return readVarint(bytes);
+}
+
+}  // namespace
 
 bool RecordHeaders::readBytes(NullableBytes& bytes) {
-    const SignedVarint length = readVarint(m_rest);
+    const SignedVarint length = readHeaderLength(m_rest);
     if (length.size == 0 || length.value < -1 ||
         length.value > static_cast<std::int64_t>(m_rest.size()) - length.size) {
         return false;

@@ -9,6 +9,7 @@ namespace brokerscope {
 namespace {
 
 constexpr char kCaseDistance = 'a' - 'A';
+constexpr std::size_t kMaxShortTextBytes = 32;  // choosing a byte would take longer than searching
 
 // How common each byte is in JSON, prose and binary records. The order affects only the speed.
 constexpr auto kByteCommonness = [] {
@@ -56,7 +57,7 @@ bool containsIgnoringCase(std::string_view text, std::string_view word) {
     if (word.empty()) {
         return true;
     }
-    const std::size_t anchor = rarestBytePosition(word);
+    const std::size_t anchor = text.size() > kMaxShortTextBytes ? rarestBytePosition(word) : word.size() - 1;
     const char lower = asciiLower(word[anchor]);
     const bool isLetter = lower >= 'a' && lower <= 'z';
     return hasWordAroundByte(text, word, anchor, lower) ||

@@ -106,9 +106,13 @@ bool PendingRow::isBatchFaulty() {
     return *m_isBatchFaulty;
 }
 
+bool PendingRow::isPlain() const {
+    return !m_decoder.mayDecode(*m_record, RecordSide::Key) && !m_decoder.mayDecode(*m_record, RecordSide::Value) &&
+           !isSessionKey(*m_record);
+}
+
 bool PendingRow::mayAddWord(RecordSide side, std::string_view word) const {
-    return m_decoder.mayDecode(*m_record, side) || isSessionKey(*m_record) ||
-           previewMayAddWord(contentOfSide(*m_record, side), previewBytesOf(side), word);
+    return previewMayAddWord(contentOfSide(*m_record, side), previewBytesOf(side), word);
 }
 
 void PendingRow::describeSubject() {

@@ -43,7 +43,9 @@ public:
     PayloadDecoder& payloads() { return m_decoder; }
     // Reads the whole batch, once.
     bool isBatchFaulty();
-    // False: the preview of this side of an ordinary record has the word only if its bytes have it.
+    // Of an ordinary record: neither its key nor its value is decoded or masked.
+    bool isPlain() const;
+    // False: the preview of this side of a plain record has the word only if its bytes have it.
     bool mayAddWord(RecordSide side, std::string_view word) const;
 
     PieceText store(std::string_view text);

@@ -288,12 +288,15 @@ void TopicRowFields::visitTexts(std::span<const std::size_t> columns, std::strin
         FieldSource::visitTexts(columns.first(columns.size() - 1), word, visit);
         return;
     }
-    const bool hasEnough = content().visitText(visit);
+    const bool isPlain = m_pending != nullptr && m_pending->isPlain();
+    const RecordContent parts = isPlain ? RecordContent(record(), nullptr) : content();
+    const bool hasEnough = parts.visitKey(visit) || parts.visitValue(visit) ||
+                           (parts.headersMayContain(word) && parts.visitHeaders(visit));
     notePayloadProblems();
-    if (!hasEnough && (m_pending == nullptr || m_pending->mayAddWord(RecordSide::Key, word))) {
+    if (!hasEnough && (!isPlain || m_pending->mayAddWord(RecordSide::Key, word))) {
         visitRowAbout(*this, visit);
     }
-    if (!hasEnough && (m_pending == nullptr || m_pending->mayAddWord(RecordSide::Value, word))) {
+    if (!hasEnough && (!isPlain || m_pending->mayAddWord(RecordSide::Value, word))) {
         visitRowSays(*this, visit);
     }
 }
