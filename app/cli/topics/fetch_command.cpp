@@ -194,6 +194,10 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
     context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
     fetch->isolation = isolation->value_or(
         defaultFetchIsolation(context.registry(), context.choice(), cluster.view().versions.get(), fetch->topic));
+    // The marker of a transaction may lie beyond the end.
+    if (fetch->isolation == IsolationLevel::ReadUncommitted && !fetch->follow) {
+        fetch->endOffset.reset();
+    }
     printing.isolation = fetch->isolation;
     printing.warnsOfTransactions =
         !*isolation && !options.isLatest && fetch->isolation == IsolationLevel::ReadUncommitted;

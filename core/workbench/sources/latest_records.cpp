@@ -39,13 +39,16 @@ void LatestRecords::addEntry(const TopicChunk& chunk, const BatchEntry& entry, b
         return;
     }
     const BatchHeader header = BatchHeader::read(entry.bytes);
-    if (header.baseOffset >= chunk.endOffset || header.lastOffset() < chunk.firstOffset) {
+    if (header.lastOffset() < chunk.firstOffset) {
         return;
     }
     // A marker may be among the offsets that were not captured, so the next one need not end the same transaction.
     if (std::exchange(m_nextOffset, header.nextOffset()) < header.baseOffset &&
         chunk.place.origin != BatchOrigin::Log) {
         finish();
+    }
+    if (header.baseOffset >= chunk.endOffset && !header.isControl()) {
+        return;
     }
     if (header.isControl()) {
         addMarker(entry, chunk.place.origin, header.producerId);

@@ -17,8 +17,9 @@ std::optional<FetchProblem> LatestTopicSource::read(const TopicSink& sink) {
     }
     LatestCounts& counts = m_shared.counts;
     if (m_shared.isFull()) {
-        const std::string what = fmt::format("the memory for the latest records of {} keys ({} bytes)",
-                                             counts.latest + counts.tombstones, m_shared.peakBytes);
+        const std::uint64_t keys = counts.latest + counts.tombstones;
+        const std::string what = fmt::format("the memory for the latest records of {} key{} ({} bytes)", keys,
+                                             keys == 1 ? "" : "s", m_shared.peakBytes);
         m_refusal = failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_shared.maxBytes)}).value();
         return FetchProblem{*m_refusal};
     }

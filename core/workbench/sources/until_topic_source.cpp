@@ -39,16 +39,36 @@ bool UntilTopicSource::take(TopicChunk chunk, const TopicSink& sink) {
             m_endOffsets.try_emplace(chunk.partition, m_end.value);
         }
     }
-    if (hadEnded) {
+    if (hadEnded && m_open[chunk.partition].empty()) {
         return sink.idle();  // it was fetched before the end was known
     }
     if (const auto end = m_endOffsets.find(chunk.partition); end != m_endOffsets.end()) {
         chunk.endOffset = std::min(chunk.endOffset, end->second);
         chunk.reachesEnd = true;
+    }
+    trackTransactions(chunk);
+    if (chunk.reachesEnd && m_open[chunk.partition].empty()) {
         m_source->endPartition(chunk.partition);
     }
     m_hasRecords = m_hasRecords || hasWantedBatch(chunk);
     return sink.take(chunk);
+}
+
+void UntilTopicSource::trackTransactions(const TopicChunk& chunk) {
+    auto& open = m_open[chunk.partition];
+    BatchIterator entries(chunk.records);
+    for (BatchEntry entry; entries.next(entry);) {
+        const BatchHeader header = entry.kind == EntryKind::Batch ? BatchHeader::read(entry.bytes) : BatchHeader();
+        if (header.isControl()) {
+            open.erase(header.producerId);
+        } else if (header.isTransactional() && wantedRecordCount(chunk.wanted(), header) > 0) {
+            open.try_emplace(header.producerId, header.baseOffset);
+        }
+    }
+    // The transaction at the last stable offset is still open, so the log has no marker for it.
+    if (chunk.reachesEnd) {
+        std::erase_if(open, [&chunk](const auto& transaction) { return transaction.second == chunk.lastStableOffset; });
+    }
 }
 
 void UntilTopicSource::findTime(const TopicChunk& chunk) {

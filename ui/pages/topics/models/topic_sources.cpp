@@ -58,12 +58,13 @@ std::unique_ptr<TopicSource> wholeSource(Workbench& workbench, const ReadingCont
                         : start.value;
     options.follow = start.follow;
     options.startOffsets = start.startOffsets;
-    options.endOffset = start.until.offset();
     options.isInternal = true;
     options.keepsLargeResponses = kept == KeptResponses::All && !start.isLatest;
     // The state of an internal topic includes its open transactions.
     if (internalTopicOf(context.registry(), options.topic).empty()) {
         options.isolation = workbench.settings().isolation;
+    } else if (!start.isLatest) {
+        options.endOffset = start.until.offset();  // markers beyond it are not read
     }
     return clusterTopicSource(workbench, context.registry(), std::move(options), start.from == FetchFrom::Beginning,
                               context.limits());

@@ -166,6 +166,22 @@ TEST_F(NarrowedSourceTest, ACommittedFetchNeedsNoMarkerBeforeTheEnd) {
     EXPECT_THAT(read(endAtOffset(4), true).rows, ElementsAre("0:0", "0:3"));
 }
 
+TEST_F(NarrowedSourceTest, ATransactionThatSpansTheEndIsDecidedByItsMarker) {
+    for (const bool isLatest : {false, true}) {
+        const std::int32_t partition = isLatest ? 1 : 0;
+        stream = std::make_shared<FetchStream>();
+        append(transactionalBatch(7, {plainRecord("a", "1")}), partition);
+        append(transactionalBatch(7, {plainRecord("a", "after the end")}), partition);
+        append(transactionalBatch(8, {plainRecord("b", "after the end")}), partition);
+        append(markerBatch(7, true), partition);
+        const NarrowedRows found = read(endAtOffset(1), isLatest);
+        EXPECT_THAT(found.rows, ElementsAre(fmt::format("{}:0", partition)));
+        ASSERT_EQ(found.piece->decided.size(), 1U);
+        EXPECT_TRUE(found.piece->decided[0].isCommitted);
+        EXPECT_THAT(stream->takeEndedPartitions(), ElementsAre(partition));
+    }
+}
+
 TEST_F(NarrowedSourceTest, AStoppedReadingYieldsWhatItHasAndSaysSo) {
     append(batchOfRecords({plainRecord("a", "1")}));
     append(batchOfRecords({plainRecord("a", "2")}));
