@@ -47,6 +47,8 @@ void trackOffsetRemoval(std::optional<OffsetRemoval>& latest, const GroupOperati
         latest = OffsetRemoval{operation.group->id, first->record, timestampMs};
     }
     const ClassicGroupFact* classic = classicFactBefore(operation);
+    latest->hadMembers =
+        latest->hadMembers || !operation.group->members.empty() || (classic != nullptr && !classic->members.empty());
     for (const GroupStateChange& change : operation.changes) {
         if (!isOffsetTombstone(change)) {
             continue;
@@ -70,7 +72,7 @@ OffsetRemoval judgedRemoval(OffsetRemoval removal, const std::optional<OffsetsRe
     removal.retentionMs = retention->retentionMs;
     if (removal.minAgeMs >= 0 && removal.minAgeMs < retention->retentionMs) {
         removal.cause = RemovalCause::Deleted;
-    } else if (!removal.hasUnknownAge &&
+    } else if (!removal.hasUnknownAge && !removal.hadMembers &&
                removal.maxAgeMs - retention->retentionMs - kMaxExpiryDelayMs <= retention->checkIntervalMs) {
         removal.cause = RemovalCause::Expired;
     }

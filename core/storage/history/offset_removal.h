@@ -27,6 +27,7 @@ struct OffsetRemoval {
     std::int64_t minAgeMs = -1;  // -1: no age is known
     std::int64_t maxAgeMs = -1;
     bool hasUnknownAge = false;     // a commit was compacted away, or had a retention time of its own
+    bool hadMembers = false;        // the offsets of subscribed topics do not expire then
     std::int64_t retentionMs = -1;  // by which it was judged; -1: unknown
     RemovalCause cause = RemovalCause::Unknown;
 };
@@ -35,7 +36,8 @@ struct OffsetRemoval {
 void trackOffsetRemoval(std::optional<OffsetRemoval>& latest, const GroupOperation& operation);
 
 // Deleted if an offset was too young to expire, and Expired if all were removed by the first check after their
-// retention. Anything later may be a deletion, the removal of a topic, or expiry under another setting.
+// retention, from a group without members. Anything later may be a deletion, the removal of a topic, or expiry under
+// another setting.
 OffsetRemoval judgedRemoval(OffsetRemoval removal, const std::optional<OffsetsRetention>& retention);
 
 }  // namespace brokerscope

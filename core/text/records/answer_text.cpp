@@ -26,7 +26,7 @@ constexpr std::array<QuestionWords, std::variant_size_v<AnswerRow>> kQuestionWor
     {"backwardCommit", "Backward commits",
      "the offset was reset, or two consumers are committing to the same partition"},
     {"hottestCommitter", "Top committers",
-     "a commit writes one record for each partition; rates are from the last compaction on"},
+     "a commit writes one record for each partition; rates are since the last compaction"},
     {"recordType", "Size by record type", "including what compaction would retain"},
     {"controlRecords", {}, {}},
     {"reset", "Resets", "offsets that were moved while the group had no members"},
@@ -367,6 +367,9 @@ std::string removalReason(const OffsetRemoval& removal) {
     }
     if (removal.hasUnknownAge) {
         return unknown + "the records do not show when they were due to expire";
+    }
+    if (removal.hadMembers) {
+        return unknown + "the group had members, so only the offsets of unsubscribed topics could expire";
     }
     return unknown + "removed later than expiry explains, " + evidence(removal.maxAgeMs);
 }

@@ -192,6 +192,15 @@ TEST(AnswerFold, TheRetentionTellsExpiryFromDeletion) {
     }
 }
 
+TEST(AnswerFold, TheOffsetsOfAGroupWithMembersAreNotCalledExpired) {
+    OffsetsLog log;
+    log.writeRecords({classic(1, {{"a", {}, ""}}), commitAt(log.nowMs())});
+    log.wait(7 * kOneDayMs);
+    log.writeRecords({commitGone(0)});
+    const AnswerOptions options{.retention = [] { return OffsetsRetention{7 * kOneDayMs, 1000}; }};
+    EXPECT_EQ(answerRows<OffsetRemoval>(foldOffsets({&log}, options).answers).at(0).cause, RemovalCause::Unknown);
+}
+
 TEST(AnswerFold, TheRetentionOfAClassicGroupCountsFromWhenItBecameEmpty) {
     OffsetsLog log;
     log.writeRecords({commitAt(log.nowMs())});
