@@ -1,7 +1,9 @@
 #include "ui/models/message/record_field_texts.h"
 
+#include "core/base/hex.h"
 #include "core/records/batch_crc.h"
 #include "core/records/compression/compression_type.h"
+#include "core/records/header_number.h"
 #include "core/records/record_formats.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/compression_texts.h"
@@ -198,6 +200,16 @@ std::optional<QString> recordSummary(const DocumentPart& part, const NodeRef& no
     const auto delta = numberOf(node, "offsetDelta");
     const QString place = base && delta ? RecordTexts::tr("offset %1").arg(*base + *delta) : RecordTexts::tr("record");
     return RecordTexts::tr("%1 · key %2 · value %3").arg(place, sizeText(node, "key"), sizeText(node, "value"));
+}
+
+std::optional<QString> headerNumberText(const NodeRef& bytes) {
+    const FieldLayout* owner = bytes.parent().isValid() ? bytes.parent().field() : nullptr;
+    const bool isOfHeader = owner != nullptr && owner->spec->jsonName == "headers";
+    const auto number = isOfHeader ? headerNumber(bytes.content()) : std::nullopt;
+    if (!number) {
+        return std::nullopt;
+    }
+    return withMeaning(QString::fromStdString("0x" + toHex(bytes.content())), QString::number(*number));
 }
 
 std::optional<QString> entryFieldMeaning(const NodeRef& node) {

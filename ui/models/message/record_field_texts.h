@@ -16,6 +16,8 @@ std::optional<QString> recordSummary(const DocumentPart& part, const NodeRef& no
 // Of a batch or message: attributes with the codec that they name, "gzip, CreateTime, transactional"; the checksum as
 // tools print it, "0x1a2b3c4d". Nothing for all other nodes.
 std::optional<QString> entryFieldMeaning(const NodeRef& node);
+// "0x0000002a" with the meaning "42", for the value of a record's header that is a number. Nothing for other nodes.
+std::optional<QString> headerNumberText(const NodeRef& bytes);
 // Sentences about a field of a batch, message or record that follow from others: each attribute bit; the checksum that
 // was computed, over which bytes, against the one stored; the offset and timestamp that a delta stands for; how snappy
 // data is framed.

@@ -383,6 +383,9 @@ QString ValueTreeModel::valueText(const Row& row) const {
         const bool isOfRecord =
             row.within->kind == PartKind::Records && row.node.kind() == NodeKind::Bytes && !row.node.isUnread();
         const ByteView content = isOfRecord ? row.node.content() : ByteView();
+        if (const auto number = isOfRecord ? headerNumberText(row.node) : std::nullopt) {
+            return *number;
+        }
         const bool isText = !content.empty() && content.size() <= kMaxTextBytes && isPlainText(content);
         return isText ? shownText(QString::fromUtf8(asText(content))) : m_texts.value(row.node);
     }
