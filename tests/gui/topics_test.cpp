@@ -326,8 +326,7 @@ TEST_F(TopicsOfTheWindow, ARecordNamesTheGroupsThatCommittedPastIt) {
     for (int row = 0; row < groups.rowCount(); ++row) {
         positions.push_back(groups.index(row, 2).data().toString().toStdString());
     }
-    EXPECT_THAT(positions,
-                ::testing::ElementsAre("no, 1 before it", "no, it resumes here", "yes", HasSubstr("unknown")));
+    EXPECT_THAT(positions, ::testing::ElementsAre("no, 1 behind", "no, it resumes here", "yes", HasSubstr("unknown")));
     EXPECT_THAT(panel.summary().toStdString(), HasSubstr("1 of 4 groups had committed past"));
     const PartitionCommits limited = readPartitionCommits(ClusterClient(m_window.workbench()), {m_topic, 0}, {}, 1);
     EXPECT_THAT(limited.omissions, ::testing::Contains(HasSubstr("beyond the limit of 1")));

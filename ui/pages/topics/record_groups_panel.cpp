@@ -72,7 +72,7 @@ private:
             case CommitPosition::AtRecord:
                 return RecordGroupsPanel::tr("no, it resumes here");
             case CommitPosition::Before:
-                return RecordGroupsPanel::tr("no, %1 before it").arg(grouped(m_offset - committed));
+                return RecordGroupsPanel::tr("no, %1 behind").arg(grouped(m_offset - committed));
             case CommitPosition::BeyondLog:
                 break;
         }

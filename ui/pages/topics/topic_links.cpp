@@ -167,10 +167,6 @@ void TopicLinks::showOverviewLink(const QString& group, int partition, qint64 of
     const std::vector<PartitionOverview>& partitions = overview.survey()->offsets.partitions;
     const auto read = std::ranges::find(partitions, known->partition, &PartitionOverview::partition);
     const bool isSmall = std::cmp_less_equal(read->bytes, kMaxUnaskedBytes);
-    if (isSmall && offset < 0) {
-        m_loader.readGroup({known->partition}, true);
-        return;
-    }
     const std::int64_t wanted = offset >= 0 ? offset : known->lastCommitRecord;
     if (isSmall) {
         m_loader.readFrom({known->partition});

@@ -118,6 +118,7 @@ void TopicsPage::connectTabs() {
     m_settled->callOnTimeout(this, &TopicsPage::readNewest);
     connect(&m_tabs->overview(), &OverviewTab::statusChanged, this, &TopicsPage::showStatus);
     connect(&m_bar->overviewAction(), &QPushButton::clicked, &m_tabs->overview(), &OverviewTab::act);
+    connect(&m_bar->overviewAction(), &QPushButton::clicked, m_directory, &TopicDirectory::refreshSizes);
     connect(&m_tabs->overviewExport(), &OverviewExportButton::finished, this,
             [this](bool isGood, const QString& message) {
                 m_messages->showMessage(isGood ? StatusKind::Ok : StatusKind::Error, message);

@@ -215,8 +215,7 @@ TEST_F(SameOffsets, SentencesBarsAndGroupsLeadOn) {
     OffsetsOverviewPanel& panel = page.tabs().overview().offsets();
     const QAbstractItemModel& sentences = *panel.sentences().model();
     ASSERT_EQ(sentences.rowCount(), 3);
-    EXPECT_EQ(sentences.index(2, 0).data().toString(),
-              u"Offsets of expired expired or were deleted; which is unknown.");
+    EXPECT_EQ(sentences.index(2, 0).data().toString(), u"Offsets of expired were removed (cause unknown).");
     EXPECT_THAT(sentences.index(0, 0).data().toString().toStdString(),
                 HasSubstr("open for 5 min at the last record. It blocks held, and"));
     EXPECT_THAT(sentences.index(1, 0).data().toString().toStdString(),
@@ -231,6 +230,7 @@ TEST_F(SameOffsets, SentencesBarsAndGroupsLeadOn) {
     EXPECT_EQ(page.tabs().current(), TopicTabs::Tab::Records);
     ASSERT_TRUE(waitFor([&] { return page.rows().selected().isValid(); }));
     EXPECT_EQ(shown(), printed({"--group", "expired"}));
+    EXPECT_TRUE(page.rows().selected().row->isTombstone) << "its last record is selected";
     Q_EMIT panel.sentences().activated(sentences.index(1, 0));
     ASSERT_TRUE(waitFor([&] { return page.rows().selected().isValid(); }));
     EXPECT_EQ(page.rows().selected().row->offset, resetOffset);

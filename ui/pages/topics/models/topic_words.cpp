@@ -228,8 +228,9 @@ QString progressText(const TopicReadingStatus& status, const ReadingStart& start
     } else if (status.latest && status.latest->isIncomplete) {
         parts.append(TopicWords::tr("incomplete"));
     } else if (!status.isOver && (!start.follow || status.done < status.wanted)) {
-        parts.append(status.isCaughtUp() ? TopicWords::tr("decoding")
-                                         : TopicWords::tr("reading %1 %").arg(status.percent()));
+        // The latest records also wait for partitions whose size is not known yet.
+        const QString lastStep = status.latest ? TopicWords::tr("reading") : TopicWords::tr("decoding");
+        parts.append(status.isCaughtUp() ? lastStep : TopicWords::tr("reading %1 %").arg(status.percent()));
     }
     return parts.join(kBetween);
 }

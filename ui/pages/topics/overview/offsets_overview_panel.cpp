@@ -93,7 +93,7 @@ QWidget* OffsetsOverviewPanel::makeGroups() {
     m_filter = new SearchField(tr("Filter groups"), m_groupPage);
     followFontWidth(*m_filter, kGroupFilterWidth);
     m_allPartitions = new QPushButton(tr("All partitions"), m_groupPage);
-    auto* note = new ElidedLabel(tr("Rates are from the last compaction on."), ElidedLabel::Rank::Muted, m_groupPage);
+    auto* note = new ElidedLabel(tr("Rates are since the last compaction."), ElidedLabel::Rank::Muted, m_groupPage);
     m_checksButton = new QPushButton(tr("Checks"), m_groupPage);
     m_checksButton->setMenu(new QMenu(m_checksButton));
     m_table = makeOverviewGroupTable(*m_shownGroups, m_groupPage);

@@ -79,7 +79,7 @@ void OverviewExportButton::saveAs(Form form, const QString& path) {
     const auto writing = onPool([survey, form, groups = m_overview.offsets().shownGroups(), file = path.toStdString()] {
         const std::string text =
             form == Form::GroupsCsv ? overviewGroupsCsv(groups) : overviewChecksJson(survey->answers);
-        return saveFile(file, asBytes(text));
+        return saveFile(file, asBytes(text), FileAccess::OwnerOnly);
     });
     const bool isComplete = survey->problems.isEmpty() && survey->answers.unread == 0;
     whenDone(writing, this, [this, path, isComplete](const Result<void>& saved) {

@@ -248,6 +248,7 @@ QTableView* makeOverviewGroupTable(OverviewGroupFilter& groups, QWidget* parent)
     QTableView* table =
         makePlainTable(groups, "groups-in-the-topic", OverviewGroupCells::tr("Groups in the topic"), parent);
     table->setFrameShape(QFrame::NoFrame);
+    table->setTextElideMode(Qt::ElideMiddle);  // long names tend to differ at their ends
     table->setItemDelegate(new OverviewGroupDelegate(table));
     table->setSortingEnabled(true);
     table->sortByColumn(OverviewGroupModel::RateColumn, Qt::DescendingOrder);

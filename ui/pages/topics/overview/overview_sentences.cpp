@@ -72,7 +72,8 @@ private:
         if (groups.size() <= kMaxNamedGroups) {
             return listed;
         }
-        return tr("%1 and %2 more").arg(listed, QString::number(groups.size() - kMaxNamedGroups));
+        return tr("%1 and %2")
+            .arg(listed, countText(groups.size() - kMaxNamedGroups, tr("more group"), tr("more groups")));
     }
 
     void addTransaction(const OffsetsTransaction& transaction, const QString& transactionalId) {
@@ -177,7 +178,7 @@ private:
         for (const auto& [cause, pattern] :
              {std::pair(RemovalCause::Expired, tr("Offsets of %1 expired (inferred).")),
               std::pair(RemovalCause::Deleted, tr("Offsets of %1 were deleted before they could expire (inferred).")),
-              std::pair(RemovalCause::Unknown, tr("Offsets of %1 expired or were deleted; which is unknown."))}) {
+              std::pair(RemovalCause::Unknown, tr("Offsets of %1 were removed (cause unknown)."))}) {
             if (groups.contains(cause)) {
                 addCheck(StatusKind::Info, pattern.arg(namesOf(groups[cause])), tr("Show removals"),
                          TopicQuestion::Removals);
