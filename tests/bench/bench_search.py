@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """bench_search.py BSCOPE BROWSER_BENCH BOOTSTRAP RECORDS: the processor time of searches, beside other ways to search or list.
 
-It writes so many JSON records to the topic `shipments`. The broker's __consumer_offsets has the commits of fill_offsets.py. Each search
-must find the same in bscope, in the window and, where there is one, in the other tool.
+It writes so many JSON records to the topic `shipments`. The broker's __consumer_offsets has the commits of fill_offsets.py.
+Each search must find the same in bscope, in the window and, where there is one, in the other tool.
 """
 
 import json

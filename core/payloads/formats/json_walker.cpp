@@ -45,7 +45,8 @@ private:
     }
 
     bool take(char token) {
-        const bool isThere = m_walk.at < m_walk.bytes.size() && m_walk.bytes[m_walk.at] == token;
+        const bool isThere =
+            m_walk.at < m_walk.bytes.size() && m_walk.bytes[m_walk.at] == static_cast<std::uint8_t>(token);
         m_walk.at += isThere ? 1 : 0;
         return isThere;
     }

@@ -22,7 +22,7 @@ void GroupAssessor::assessNow(const InvestigationFeed& feed) {
 }
 
 void GroupAssessor::assess(const InvestigationFeed& feed) {
-    const SharedSnapshot snapshot = feed.sharedSnapshot();
+    const SharedSnapshot& snapshot = feed.sharedSnapshot();
     if (!feed.isLive() || snapshot->groups == nullptr || snapshot->groups->size() <= kMaxGroupsAssessedAtOnce) {
         assessNow(feed);
         return;

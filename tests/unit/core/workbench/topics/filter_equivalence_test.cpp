@@ -255,17 +255,18 @@ TEST(FilterEquivalence, ASideThatIsRuledOutIsNeverDecoded) {
     RecordReader reader;
     Payload payload;
     std::map<PayloadFormat, int> decoded;
-    for (int round = 0; round < 20; ++round) {
-        for (const ByteBuffer& bytes : random.batches(false)) {
-            BatchEntry entry;
-            BatchIterator(bytes).next(entry);
-            for (reader.open(entry); reader.next();) {
-                if (decoder.decode(reader.record(), RecordSide::Value, payload, false)) {
-                    EXPECT_TRUE(decoder.mayDecode(reader.record(), RecordSide::Value));
-                    decoded[payload.format] += payload.diagnostics.empty() ? 1 : 0;
-                }
+    const auto decodeBatch = [&](const ByteBuffer& bytes) {
+        BatchEntry entry;
+        BatchIterator(bytes).next(entry);
+        for (reader.open(entry); reader.next();) {
+            if (decoder.decode(reader.record(), RecordSide::Value, payload, false)) {
+                EXPECT_TRUE(decoder.mayDecode(reader.record(), RecordSide::Value));
+                decoded[payload.format] += payload.diagnostics.empty() ? 1 : 0;
             }
         }
+    };
+    for (int round = 0; round < 20; ++round) {
+        std::ranges::for_each(random.batches(false), decodeBatch);
     }
     for (const auto format :
          {PayloadFormat::Avro, PayloadFormat::Protobuf, PayloadFormat::Json, PayloadFormat::MirrorMaker}) {
