@@ -33,28 +33,35 @@ private:
             fmt::format("invalid JSON: expected {}{}", what, rest().empty() ? ", but the bytes end" : ""), m_walk.at);
     }
 
+    // These three change the position only in a branch. Otherwise each byte would wait for the test of the one before.
     template <class Characters>
     bool skip(Characters isOneOfThem) {
-        const std::size_t from = m_walk.at;
-        std::size_t at = from;
-        while (at < m_walk.bytes.size() && isOneOfThem(m_walk.bytes[at])) {
+        const ByteView bytes = m_walk.bytes;
+        std::size_t at = m_walk.at;
+        if (at >= bytes.size() || !isOneOfThem(bytes[at])) {
+            return false;
+        }
+        while (at < bytes.size() && isOneOfThem(bytes[at])) {
             ++at;
         }
         m_walk.at = at;
-        return at > from;
+        return true;
     }
 
     bool take(char token) {
-        const bool isThere =
-            m_walk.at < m_walk.bytes.size() && m_walk.bytes[m_walk.at] == static_cast<std::uint8_t>(token);
-        m_walk.at += isThere ? 1 : 0;
-        return isThere;
+        if (m_walk.at >= m_walk.bytes.size() || m_walk.bytes[m_walk.at] != static_cast<std::uint8_t>(token)) {
+            return false;
+        }
+        ++m_walk.at;
+        return true;
     }
 
     bool take(std::string_view token) {
-        const bool isThere = rest().starts_with(token);
-        m_walk.at += isThere ? token.size() : 0;
-        return isThere;
+        if (!rest().starts_with(token)) {
+            return false;
+        }
+        m_walk.at += token.size();
+        return true;
     }
 
     bool punctuation(char token) {
