@@ -52,7 +52,7 @@ void searchTopic(TopicsPage& page, const QString& filter) {
     constexpr double kKibPerMib = 1024;
     const TopicRowsModel& rows = page.rows().model();
     const auto isIdle = [&] { return !page.isReading() && rows.waitingCount() == 0; };
-    runUntil(isIdle);
+    runUntil([&] { return rows.keptCount() > 0 && isIdle(); });
     const std::clock_t start = std::clock();
     page.rows().setFilterText(filter);
     runUntil(isIdle);
