@@ -50,11 +50,12 @@ inline std::string credentialsBatch(int compression = 0) {
 }
 
 // A batch with a record for each value. Each has a key and a header.
-inline std::string batchHex(int compression, int baseOffset, const std::vector<std::string>& values) {
+inline std::string batchHex(int compression, int baseOffset, const std::vector<std::string>& values,
+                            std::string_view header = "id") {
     std::string records;
     for (const std::string& value : values) {
         records += std::string(records.empty() ? "" : ",") + R"({"key":"a2V5","value":")" + toBase64(asBytes(value)) +
-                   R"(","headers":[{"key":"trace","value":"aWQ="}]})";
+                   R"(","headers":[{"key":"trace","value":")" + toBase64(asBytes(header)) + R"("}]})";
     }
     const auto draft =
         draftFromJson(RecordFormats::embedded().batch()->spec, "{\"baseOffset\":" + std::to_string(baseOffset) +

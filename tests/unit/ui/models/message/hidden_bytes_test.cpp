@@ -125,6 +125,15 @@ TEST_F(HiddenBytesTest, CompressedRecordsStayHiddenSinceOthersShowWhatTheyBecame
                                                      "0000100000"));
 }
 
+TEST_F(HiddenBytesTest, OnlyAHeaderIsAlsoShownAsANumber) {
+    const std::string bytes(4, '\xff');
+    show(fetched("orders", testing::batchHex(0, 0, {bytes}, bytes)));
+    const NodeRef value = openToValue();
+    EXPECT_EQ(text(*value.parent().find("headers[0].value")),
+              withMeaning(QStringLiteral("0xffffffff"), QStringLiteral("-1")));
+    EXPECT_FALSE(text(value).contains(u"-1"));
+}
+
 TEST_F(HiddenBytesTest, OtherTopicsAreShownAsTheyAre) {
     show(fetched("orders", credentialsBatch()));
     EXPECT_FALSE(document->hides(at(kRecordsPath)));
