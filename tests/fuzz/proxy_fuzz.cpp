@@ -41,7 +41,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                                   [](const Endpoint&, std::int32_t) {
                                       return Endpoint{"proxy", 1};
                                   },
-                                  [](const std::string&) {}});
+                                  [](const ProxyNotice&) {}});
     policy.faults().setRules((flags & 1U) != 0 ? kRules : std::vector<FaultRule>(), 0);
     testing::InvestigatedExchanges analysis;
     ExchangeSummarizer summarizer(registry, {}, {}, nullptr);
