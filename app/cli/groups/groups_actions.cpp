@@ -7,8 +7,9 @@ namespace {
 
 constexpr std::string_view kListDetails =
     R"(--lag adds the sum over the partitions that a group has committed offsets for, with 0 for an offset beyond the log end.
-It is unknown (null) if there are none, or if a log end offset is missing. --lag also adds the worst verdict and the
-highest age of the partitions. If one reading does not decide a verdict, the offsets are read again for up to 15 s; --for
+It is a lower bound if a log end offset is missing, and unknown (null) if no partition's lag is known. --lag also adds
+the worst verdict and the highest age of the partitions.
+If one reading does not decide a verdict, the offsets are read again for up to 15 s; --for
 sets that time for all verdicts. JSON is an array.
 
 Examples:
