@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 if(NOT DEFINED PROJECT_NAME)
   set(CMAKE_OSX_DEPLOYMENT_TARGET 14.4 CACHE STRING "The oldest macOS to run on; Qt 6.12 needs 14.4")
   include(cmake/PreferClang.cmake)

@@ -11,7 +11,7 @@ include(GoogleTest)
 set(MAKES_BROKERSCOPE_TEST ON)
 add_library(brokerscope_test_pch STATIC ${CMAKE_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(
-  brokerscope_test_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt tl::expected nlohmann_json::nlohmann_json GTest::gmock)
+  brokerscope_test_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt nlohmann_json::nlohmann_json GTest::gmock)
 target_precompile_headers(brokerscope_test_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS} <gmock/gmock.h> <gtest/gtest.h>)
 if(BROKERSCOPE_QT AND BROKERSCOPE_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Test)

@@ -10,7 +10,7 @@ set(packer_sources ${PROJECT_SOURCE_DIR}/cmake/schema_packer/main.cpp ${PROJECT_
 if(CMAKE_CROSSCOMPILING)
   find_program(BROKERSCOPE_HOST_CXX NAMES c++ g++ clang++ NO_CMAKE_FIND_ROOT_PATH REQUIRED)
   set(packer ${PROJECT_BINARY_DIR}/host_schema_packer)
-  add_custom_command(OUTPUT ${packer} COMMAND ${BROKERSCOPE_HOST_CXX} -std=c++20 ${packer_sources} -o ${packer} DEPENDS ${packer_sources})
+  add_custom_command(OUTPUT ${packer} COMMAND ${BROKERSCOPE_HOST_CXX} -std=c++23 ${packer_sources} -o ${packer} DEPENDS ${packer_sources})
 else()
   set(packer schema_packer)
   add_executable(schema_packer ${packer_sources})

@@ -5,10 +5,15 @@ if(NOT BROKERSCOPE_PREFER_CLANG OR CMAKE_CXX_COMPILER OR DEFINED ENV{CXX} OR CMA
   return()
 endif()
 
-set(min_clang_version 16)
+set(min_clang_version 22)
+set(min_libstdcxx_version 16)
 function(brokerscope_is_recent_clang result program)
   execute_process(COMMAND ${program} -dumpversion OUTPUT_VARIABLE version OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+  # clang may find an older libstdc++ than that of the default g++.
+  execute_process(COMMAND ${program} -x c++ -include version -dM -E /dev/null OUTPUT_VARIABLE macros ERROR_QUIET)
   if(NOT version VERSION_GREATER_EQUAL min_clang_version)
+    set(${result} FALSE PARENT_SCOPE)
+  elseif(macros MATCHES "_GLIBCXX_RELEASE ([0-9]+)" AND CMAKE_MATCH_1 LESS min_libstdcxx_version)
     set(${result} FALSE PARENT_SCOPE)
   endif()
 endfunction()

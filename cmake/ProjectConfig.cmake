@@ -1,8 +1,14 @@
 # The one INTERFACE target that every program and library links: standard, warnings, sanitizers, Qt hardening.
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+# The sources use no modules, and the scan for them rules out unity builds.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+# The compiler for Windows is the exception: see packaging/windows/install_compiler.sh.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT MINGW AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Brokerscope needs GCC 16 or newer, but ${CMAKE_CXX_COMPILER} is version ${CMAKE_CXX_COMPILER_VERSION}.")
+endif()
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
@@ -24,8 +30,8 @@ if(PROJECT_IS_TOP_LEVEL AND CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
 endif()
 
 # A new warning of a newer compiler must not stop someone's first test run.
-set(first_untested_Clang 20)
-set(first_untested_GNU 15)
+set(first_untested_Clang 23)
+set(first_untested_GNU 17)
 if(BROKERSCOPE_WERROR_IF_TESTED AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS "${first_untested_${CMAKE_CXX_COMPILER_ID}}")
   set(BROKERSCOPE_WERROR ON)
 endif()
@@ -41,7 +47,7 @@ else()
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # g++ needs this to let ccache see through precompiled headers.
     target_compile_options(brokerscope_config INTERFACE -fpch-preprocess)
-    # What g++ 12 tells of the standard library's own code, once that is inlined and optimized, is often wrong: said, but no error.
+    # g++ often gives these warnings wrongly for inlined code of the standard library, so they are not errors.
     target_compile_options(
       brokerscope_config INTERFACE $<$<NOT:$<CONFIG:Debug>>:-Wno-error=restrict -Wno-error=array-bounds
                                    -Wno-error=stringop-overflow -Wno-error=stringop-overread -Wno-error=maybe-uninitialized>)
@@ -61,9 +67,6 @@ endif()
 if(WIN32)
   target_compile_definitions(brokerscope_config INTERFACE NOMINMAX _CRT_SECURE_NO_WARNINGS)
   target_compile_options(brokerscope_config INTERFACE $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wa,-mbig-obj>)
-endif()
-if(MINGW AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  include(Utf8Paths)
 endif()
 find_program(MOLD_PROGRAM mold)
 if(PROJECT_IS_TOP_LEVEL AND MOLD_PROGRAM AND UNIX AND NOT APPLE)
@@ -123,9 +126,6 @@ target_link_libraries(brokerscope_config INTERFACE Threads::Threads)
 if(NOT TARGET fmt::fmt)
   find_package(fmt REQUIRED)
 endif()
-if(NOT TARGET tl::expected)
-  find_package(tl-expected REQUIRED)
-endif()
 if(NOT TARGET nlohmann_json::nlohmann_json)
   find_package(nlohmann_json REQUIRED)
 endif()
@@ -144,16 +144,16 @@ if(BROKERSCOPE_QT)
 endif()
 
 # The precompiled header of everything that shows no window.
-set(BROKERSCOPE_PCH_HEADERS <algorithm> <array> <charconv> <chrono> <cstdint> <deque> <fstream> <functional> <map> <memory> <mutex>
-    <optional> <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector> <fmt/format.h> <tl/expected.hpp>
+set(BROKERSCOPE_PCH_HEADERS <algorithm> <array> <charconv> <chrono> <cstdint> <deque> <expected> <fstream> <functional> <map> <memory>
+    <mutex> <optional> <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector> <fmt/format.h>
     <nlohmann/json.hpp>)
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/pch/anchor.cpp CONTENT "\n")
 add_library(brokerscope_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
-target_link_libraries(brokerscope_pch PRIVATE brokerscope_config fmt::fmt tl::expected nlohmann_json::nlohmann_json)
+target_link_libraries(brokerscope_pch PRIVATE brokerscope_config fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(brokerscope_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS})
 if(BROKERSCOPE_OPTIMIZED_FOLDERS)
   add_library(brokerscope_unoptimized_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
-  target_link_libraries(brokerscope_unoptimized_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt tl::expected
+  target_link_libraries(brokerscope_unoptimized_pch PRIVATE brokerscope_config brokerscope_unoptimized fmt::fmt
                                                             nlohmann_json::nlohmann_json)
   target_precompile_headers(brokerscope_unoptimized_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS})
 endif()
@@ -163,7 +163,7 @@ if(BROKERSCOPE_OPTIMIZE_DECODER_ONLY)
 endif()
 if(BROKERSCOPE_QT)
   add_library(brokerscope_qt_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
-  target_link_libraries(brokerscope_qt_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized fmt::fmt tl::expected
+  target_link_libraries(brokerscope_qt_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized fmt::fmt
                                                    nlohmann_json::nlohmann_json Qt6::Core)
   target_precompile_headers(brokerscope_qt_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS} <QFuture> <QObject> <QTimer> <QVariant>)
 endif()

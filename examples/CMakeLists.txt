@@ -1,5 +1,5 @@
 # The programs of docs/development/library.md, as a project of their own.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(brokerscope_examples LANGUAGES CXX)
 
 if(NOT TARGET Brokerscope::core)

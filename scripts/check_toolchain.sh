@@ -16,7 +16,7 @@ esac
 export BROKERSCOPE_CONDA_PREFIX=${BROKERSCOPE_CONDA_PREFIX:-$PWD/build/$folder} CCACHE_DISABLE=1
 [ -f "$BROKERSCOPE_CONDA_PREFIX/include/xxhash.h" ] ||
   micromamba create --quiet --yes --prefix "$BROKERSCOPE_CONDA_PREFIX" --override-channels --channel conda-forge \
-    clangxx fmt nlohmann_json cli11 cpp-expected libarchive zstd lz4-c xxhash snappy zlib openssl yaml utfcpp "${packages[@]}"
+    clangxx fmt nlohmann_json cli11 libarchive zstd lz4-c xxhash snappy zlib openssl yaml utfcpp "${packages[@]}"
 
 # conda-forge's is built for libstdc++.
 build_protobuf() {

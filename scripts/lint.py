@@ -95,7 +95,7 @@ def compile_flags(tree: Tree) -> list[str]:
         for entry in json.loads(database.read_text()):
             words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
             flags.update((word.split("=")[0], word) for word in words if word.startswith(("-I", "-isystem", "-D")))
-    return ["-std=c++20", "-fPIC", "-w", f"-I{tree.root}", *flags.values()]
+    return ["-std=c++23", "-fPIC", "-w", f"-I{tree.root}", *flags.values()]
 
 
 def unit_of(tree: Tree, path: Path) -> Path:

@@ -6,7 +6,7 @@ endif()
 
 # Every command includes CLI11, which costs more to read than the command itself.
 add_library(brokerscope_cli_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
-target_link_libraries(brokerscope_cli_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized fmt::fmt tl::expected
+target_link_libraries(brokerscope_cli_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized fmt::fmt
                                                   nlohmann_json::nlohmann_json CLI11::CLI11 Qt6::Core)
 target_precompile_headers(brokerscope_cli_pch PRIVATE ${BROKERSCOPE_PCH_HEADERS} <CLI/CLI.hpp>)
 

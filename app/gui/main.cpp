@@ -52,7 +52,7 @@ Result<Profile> profileOf(const CommandLine& line) {
             answers[key] = value.toStdString();
         }
     }
-    return importConfig({}, {.path = line.config}, answers).map([&line](ImportedProfile imported) {
+    return importConfig({}, {.path = line.config}, answers).transform([&line](ImportedProfile imported) {
         const QFileInfo file(line.config);
         imported.profile.name = file.completeBaseName().isEmpty() ? file.fileName() : file.completeBaseName();
         return imported.profile;

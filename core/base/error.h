@@ -3,9 +3,9 @@
 #include "core/base/bytes.h"
 #include "core/base/message_text.h"
 
+#include <expected>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 namespace brokerscope {
@@ -25,11 +25,11 @@ struct Error {
 };
 
 template <typename T>
-using Result = tl::expected<T, Error>;
+using Result = std::expected<T, Error>;
 
 // `return failure(MessageId::UnknownApiKey, {"95"});`
-inline tl::unexpected<Error> failure(MessageId id, std::vector<std::string> arguments = {}) {
-    return tl::unexpected<Error>(Error{id, std::move(arguments), std::nullopt, {}});
+inline std::unexpected<Error> failure(MessageId id, std::vector<std::string> arguments = {}) {
+    return std::unexpected<Error>(Error{id, std::move(arguments), std::nullopt, {}});
 }
 
 }  // namespace brokerscope

@@ -44,12 +44,13 @@ CaptureFiles::open(const SchemaRegistry& registry, const std::vector<std::string
     }
     done = done.and_then([&] { return files->loadKeyLog(files->m_paths.front()); });
     if (done && given.pipes.empty()) {
-        done = inCaptureOrder(files->m_paths, limits, given.cancel).map([&files](std::vector<std::string> ordered) {
-            files->m_paths = std::move(ordered);
-        });
+        done =
+            inCaptureOrder(files->m_paths, limits, given.cancel).transform([&files](std::vector<std::string> ordered) {
+                files->m_paths = std::move(ordered);
+            });
     }
     if (!done) {
-        return tl::unexpected(std::move(done.error()));
+        return std::unexpected(std::move(done.error()));
     }
     if (!given.pipes.empty() || exchangeFormatOf(files->path(), limits, given.cancel) != ExchangeFormat::Recording) {
         auto capture = std::make_unique<CapturePieces>(registry, given.capture,
@@ -60,7 +61,7 @@ CaptureFiles::open(const SchemaRegistry& registry, const std::vector<std::string
     }
     return openInput(files->path(), limits, given.cancel)
         .and_then([&](const auto& file) { return openExchangeSource(registry, file, given.capture); })
-        .map([&files](std::unique_ptr<ExchangeSource> source) {
+        .transform([&files](std::unique_ptr<ExchangeSource> source) {
             files->m_source = std::move(source);
             return std::move(files);
         });
@@ -74,7 +75,7 @@ Result<void> CaptureFiles::addPath(const std::string& path) {
     }
     const auto info = inspectInput(path, limits, m_options.cancel);
     if (!info) {
-        return tl::unexpected(info.error());
+        return std::unexpected(info.error());
     }
     if (const auto& damage = info->damage) {
         Diagnostic diagnostic{Severity::Error, damage->id, damage->arguments, {}, {}};
@@ -97,7 +98,7 @@ Result<void> CaptureFiles::addPath(const std::string& path) {
     for (std::string& one : found) {
         const auto file = openInput(one, limits, m_options.cancel);
         if (!file) {
-            return tl::unexpected(file.error());
+            return std::unexpected(file.error());
         }
         m_size += (*file)->size().value_or(0);
         m_paths.push_back(std::move(one));
@@ -127,7 +128,7 @@ Result<void> CaptureFiles::openProtocolLogs(const SchemaRegistry& registry) {
     for (const std::string& path : logPaths) {
         auto file = openInput(path, limits, m_options.cancel);
         if (!file) {
-            return tl::unexpected(std::move(file.error()));
+            return std::unexpected(std::move(file.error()));
         }
         logs->addFile(path, std::move(*file));
     }
@@ -142,7 +143,7 @@ Result<void> CaptureFiles::openProtocolLogs(const SchemaRegistry& registry) {
 
 Result<void> CaptureFiles::loadKeyLog(const std::string& firstPath) {
     const auto contentOf = [](const auto& file) { return file->bytes(0, kMaxArchivedKeyLog); };
-    return KeyLog::forCapture(firstPath, m_options.keyLog).map([&](KeyLog keys) {
+    return KeyLog::forCapture(firstPath, m_options.keyLog).transform([&](KeyLog keys) {
         const Limits& limits = m_options.capture.messageLimits;
         // Beside each capture: under its own name if it is compressed, or with it in the archive.
         for (const std::string& path : m_options.keyLog.empty() ? m_paths : std::vector<std::string>()) {
@@ -168,17 +169,17 @@ Result<ByteView> CaptureFiles::nextRawChunk() {
                 break;
             }
         }
-        return chunk.map([this](ByteView) { return ByteView(m_buffer); });
+        return chunk.transform([this](ByteView) { return ByteView(m_buffer); });
     }
     if (m_file == nullptr) {
         auto file = openInput(path(), m_options.capture.messageLimits, m_options.cancel);
         if (!file) {
-            return tl::unexpected(std::move(file.error()));
+            return std::unexpected(std::move(file.error()));
         }
         m_file = std::move(*file);
         m_buffer.resize(kCaptureChunkBytes);
     }
-    return m_file->read(m_position, m_buffer).map([this](std::size_t count) {
+    return m_file->read(m_position, m_buffer).transform([this](std::size_t count) {
         return ByteView(m_buffer).first(count);
     });
 }

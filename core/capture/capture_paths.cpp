@@ -23,7 +23,7 @@ Result<std::int64_t> firstPacketNs(const std::string& path, const ByteSource& fi
     for (std::uint64_t at = 0;; at += kFormatProbeBytes) {
         const auto bytes = file.bytes(at, kFormatProbeBytes);
         if (!bytes || bytes->empty()) {
-            return bytes.map([](const ByteBuffer&) { return INT64_MAX; });
+            return bytes.transform([](const ByteBuffer&) { return INT64_MAX; });
         }
         const ExchangeFormat format = at == 0 ? exchangeFormatOf(*bytes) : ExchangeFormat::None;
         if (format == ExchangeFormat::Recording) {
@@ -104,7 +104,7 @@ Result<std::vector<std::string>> inCaptureOrder(std::vector<std::string> paths, 
         const auto time =
             openInput(path, limits, cancel).and_then([&path](const auto& file) { return firstPacketNs(path, *file); });
         if (!time) {
-            return tl::unexpected(time.error());
+            return std::unexpected(time.error());
         }
         times[path] = *time;
     }

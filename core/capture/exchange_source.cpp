@@ -11,7 +11,7 @@ CapturePieces::Next piecesOf(std::shared_ptr<const ByteSource> file) {
     return [file = std::move(file), position = std::uint64_t{0}, piece = ByteBuffer()]() mutable -> Result<ByteView> {
         auto read = file->bytes(position, kSourcePiece);
         if (!read) {
-            return tl::unexpected<Error>(read.error());
+            return std::unexpected<Error>(read.error());
         }
         piece = std::move(*read);
         position += piece.size();
@@ -36,14 +36,14 @@ Result<std::unique_ptr<ExchangeSource>> openExchangeSource(const SchemaRegistry&
                                                            const CaptureOptions& options) {
     const auto first = file->bytes(0, kRecordingMagic.size());
     if (!first) {
-        return tl::unexpected<Error>(first.error());
+        return std::unexpected<Error>(first.error());
     }
     if (!isRecording(*first)) {
         return std::make_unique<CapturePieces>(registry, options, piecesOf(std::move(file)));
     }
     auto recorded = RecordedExchanges::open(registry, std::move(file), options);
     if (!recorded) {
-        return tl::unexpected<Error>(recorded.error());
+        return std::unexpected<Error>(recorded.error());
     }
     return std::make_unique<RecordedExchanges>(std::move(*recorded));
 }

@@ -128,7 +128,7 @@ public:
             }
             write(event);
         }
-        return m_error ? Result<PcapngExport>(tl::unexpected<Error>(*m_error)) : m_outcome;
+        return m_error ? Result<PcapngExport>(std::unexpected<Error>(*m_error)) : m_outcome;
     }
 
 private:

@@ -62,7 +62,7 @@ Result<RecordedExchanges> RecordedExchanges::open(const SchemaRegistry& registry
                                                   const CaptureOptions& options) {
     auto reader = RecordingReader::open(registry, std::move(file), {options.messageLimits, options.schemas, nullptr});
     if (!reader) {
-        return tl::unexpected<Error>(reader.error());
+        return std::unexpected<Error>(reader.error());
     }
     return RecordedExchanges(std::move(*reader), options.port);
 }
@@ -106,7 +106,7 @@ ConnectionId RecordedExchanges::numbered(ConnectionId recorded) {
 }
 
 Result<CapturedExchange> RecordedExchanges::at(const RecordedPlace& place) const {
-    return m_reader.at(place.entry).map([&place](RecordedExchange&& recorded) {
+    return m_reader.at(place.entry).transform([&place](RecordedExchange&& recorded) {
         return capturedExchange(std::move(recorded), place.connection, place.number, place.wallBehindMs);
     });
 }

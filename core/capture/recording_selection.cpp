@@ -8,7 +8,7 @@ Result<RecordingSelection> RecordingSelection::open(const SchemaRegistry& regist
                                                     std::shared_ptr<const ByteSource> file, Options options) {
     auto source = RecordedExchanges::open(registry, std::move(file), options.capture);
     if (!source) {
-        return tl::unexpected<Error>(source.error());
+        return std::unexpected<Error>(source.error());
     }
     return RecordingSelection(registry, std::move(*source), std::move(options));
 }

@@ -51,7 +51,7 @@ Result<std::shared_ptr<const MessageLayout>> requestHeaderLayout(const SchemaReg
                                                                  int version, const SchemaChoice& choice) {
     const Result<int> headerVersion = registry.requestHeaderVersion(apiKey, version, choice);
     if (!headerVersion) {
-        return tl::unexpected<Error>(headerVersion.error());
+        return std::unexpected<Error>(headerVersion.error());
     }
     return registry.requestHeader(*headerVersion);
 }

@@ -109,7 +109,7 @@ std::uint64_t FrameWalk<Sink>::response(const SchemaRegistry& registry, int apiK
         return body(registry.response(apiKey, 0, choice));
     }
     if (!headerVersion) {
-        return body(tl::unexpected<Error>(headerVersion.error()));
+        return body(std::unexpected<Error>(headerVersion.error()));
     }
     const auto layout = registry.response(apiKey, version, choice);
     if (const auto variant = layout ? responseVariant(registry, choice, **layout, rest()) : std::nullopt) {

@@ -7,7 +7,7 @@ namespace brokerscope {
 Result<ValueDraft> newRequestBody(const SchemaRegistry& registry, int apiKey, int version, const SchemaChoice& choice) {
     const auto layout = registry.request(apiKey, version, choice);
     if (!layout) {
-        return tl::unexpected(layout.error());
+        return std::unexpected(layout.error());
     }
     return ValueDraft::fromDefaults((*layout)->spec);
 }

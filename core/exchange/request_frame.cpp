@@ -41,16 +41,16 @@ Result<RequestFrame> makeRequestFrame(const SchemaRegistry& registry, const Requ
                                       const SchemaChoice& choice) {
     const auto bodyLayout = registry.request(parts.apiKey, parts.version, choice);
     if (!bodyLayout) {
-        return tl::unexpected(bodyLayout.error());
+        return std::unexpected(bodyLayout.error());
     }
     const auto headerVersion = registry.requestHeaderVersion(parts.apiKey, parts.version, choice);
     if (!headerVersion) {
-        return tl::unexpected(headerVersion.error());
+        return std::unexpected(headerVersion.error());
     }
     const auto headerLayout = registry.requestHeader(
         parts.header != nullptr ? parts.header->headerVersion.value_or(*headerVersion) : *headerVersion);
     if (!headerLayout) {
-        return tl::unexpected(headerLayout.error());
+        return std::unexpected(headerLayout.error());
     }
     ValueDraft header = parts.header != nullptr ? rebindDraft(*parts.header, (*headerLayout)->spec)
                                                 : ValueDraft::fromDefaults((*headerLayout)->spec);

@@ -64,7 +64,7 @@ PastedText classifyPastedText(const IdentifyContext& context, const std::string&
     }
     const auto size = sizeInErrorText(text);
     Result<Identification> found =
-        (size ? NotationReadings{*size} : readNotation(text, context.limits)).map([&](NotationReadings readings) {
+        (size ? NotationReadings{*size} : readNotation(text, context.limits)).transform([&](NotationReadings readings) {
             return identify(context, std::move(readings), payloads);
         });
     // An error may quote the bytes of a message, and those say more. But any long word is base64 of something.

@@ -26,7 +26,7 @@ IdentityCheck::Step checkRequest(const SchemaRegistry& registry, const Connectio
         ValueDraft body = ValueDraft::fromDefaults(layout->spec);
         fill(body.root);
         return makeRequestFrame(registry, {apiKey, version, settings.clientId, nullptr, &body}, settings.schemas)
-            .map([](const RequestFrame& frame) { return frame.bytes; });
+            .transform([](const RequestFrame& frame) { return frame.bytes; });
     });
 }
 
@@ -69,7 +69,7 @@ IdentityCheck::Step IdentityCheck::take(const Exchange& exchange) {
 IdentityCheck::Step IdentityCheck::takeCluster(const Exchange& exchange) {
     const auto tree = responseTree(m_registry, exchange, m_settings.schemas, m_settings.limits);
     if (const auto failed = failureOf(exchange, tree.get())) {
-        return tl::unexpected(failed->error);
+        return std::unexpected(failed->error);
     }
     const ClusterSnapshot found = exchange.apiKey == api_key::kMetadata ? snapshotFromMetadata(bodyOf(tree))
                                                                         : snapshotFromDescribeCluster(bodyOf(tree));
@@ -79,7 +79,7 @@ IdentityCheck::Step IdentityCheck::takeCluster(const Exchange& exchange) {
         return nullptr;
     }
     if (identity.isOtherCluster(found.clusterId)) {
-        return tl::unexpected(identity.clusterMismatch(m_settings.broker, found.clusterId));
+        return std::unexpected(identity.clusterMismatch(m_settings.broker, found.clusterId));
     }
     const bool isShared = std::ranges::count(found.brokers, m_settings.broker, &BrokerInfo::endpoint) > 1;
     // A bootstrap server may be any broker.
@@ -112,13 +112,13 @@ IdentityCheck::Step IdentityCheck::takeBroker(const Exchange& exchange) {
     const bool isRejected = !exchange.failure &&
                             std::ranges::count(exchange.errors.findings, kRebootstrapRequired, &ErrorFinding::code) > 0;
     if (!isRejected && m_proposed == 0) {
-        return exchange.failure ? Step(tl::unexpected(exchange.failure->error)) : nullptr;
+        return exchange.failure ? Step(std::unexpected(exchange.failure->error)) : nullptr;
     }
     if (isRejected && ++m_proposed < m_candidates.size()) {
         return proposeBroker();
     }
     const bool isAccepted = !failureOf(exchange) && exchange.errors.isEmpty();
-    return tl::unexpected(m_settings.identity->brokerMismatch(
+    return std::unexpected(m_settings.identity->brokerMismatch(
         m_settings.broker, m_candidates.front(), isAccepted ? std::optional(m_candidates[m_proposed]) : std::nullopt));
 }
 

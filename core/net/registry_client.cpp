@@ -127,12 +127,12 @@ private:
         });
     }
 
-    tl::unexpected<Error> unavailable(const std::string& reason) const {
+    std::unexpected<Error> unavailable(const std::string& reason) const {
         return failure(MessageId::SchemaUnavailable, {m_name, reason});
     }
 
     Result<JsonValue> getJson(const QString& path, const SchemaKey& key, const CancelToken& cancel) {
-        return get(path, key, cancel).map([this](const std::string& body) {
+        return get(path, key, cancel).transform([this](const std::string& body) {
             return parseJson(body, m_access.limits).value_or(JsonValue());
         });
     }
@@ -163,7 +163,7 @@ private:
         if (hasSubject && isSchemaNotFound(response)) {
             response = getJson(path, key, cancel);
         }
-        return schemaIn(response).map([&key](SchemaText schema) {
+        return schemaIn(response).transform([&key](SchemaText schema) {
             schema.id = key.number;
             return schema;
         });
@@ -179,7 +179,7 @@ private:
         // A GUID holds in all contexts, but its references do not.
         const auto ids = getJson(path + QStringLiteral("/ids"), key, cancel);
         if (!ids && !isSchemaNotFound(ids)) {
-            return tl::unexpected(ids.error());
+            return std::unexpected(ids.error());
         }
         const auto* list = ids ? ids->as<JsonValue::Array>() : nullptr;
         const std::string name =
@@ -205,7 +205,7 @@ private:
     Result<References> artifactReferences(const QString& path, const SchemaKey& key, const CancelToken& cancel) {
         const auto response = getJson(path + QStringLiteral("/references"), key, cancel);
         if (!response && !isSchemaNotFound(response)) {
-            return tl::unexpected(response.error());
+            return std::unexpected(response.error());
         }
         const auto* list = response ? response->as<JsonValue::Array>() : nullptr;
         if (list != nullptr && list->size() > SchemaStore::kMaxReferences) {
@@ -236,14 +236,14 @@ private:
         // Only for messages, where a file is shown as its text.
         const SchemaKey shown{SchemaKey::Kind::File, 0,
                               fmt::format("artifact {}/{} version {}", group, artifact, version)};
-        return getJson(path + QStringLiteral("/meta"), shown, cancel).map([](const JsonValue& metadata) {
+        return getJson(path + QStringLiteral("/meta"), shown, cancel).transform([](const JsonValue& metadata) {
             return memberAs<std::int64_t>(metadata, "globalId");
         });
     }
 
     Result<SchemaText> artifact(const QString& path, const References& references, const SchemaKey& key,
                                 const CancelToken& cancel) {
-        return get(path, key, cancel).map([&](const std::string& body) {
+        return get(path, key, cancel).transform([&](const std::string& body) {
             SchemaText schema{.text = body, .references = references, .origin = m_name};
             schema.format = formatOfSchemaText(schema, m_access.limits);
             return schema;
@@ -267,7 +267,7 @@ private:
             m_token.expiresAtMs.value_or(0) < QDateTime::currentMSecsSinceEpoch() + m_access.timeout.count()) {
             const auto token = obtainBearerToken(*m_settings.bearer, {}, {m_access.timeout, cancel});
             if (!token) {
-                return tl::unexpected(token.error());
+                return std::unexpected(token.error());
             }
             m_token = *token;
         }
@@ -279,12 +279,12 @@ private:
         if (m_url.scheme() != u"https") {
             return {};
         }
-        return (m_tls != nullptr ? m_tls : TlsContext::create(m_settings.tls)).map([&](const auto& context) {
+        return (m_tls != nullptr ? m_tls : TlsContext::create(m_settings.tls)).transform([&](const auto& context) {
             trust.prepare(request, m_tls = context);
         });
     }
 
-    tl::unexpected<Error> markDown(std::string reason, const CancelToken& cancel) {
+    std::unexpected<Error> markDown(std::string reason, const CancelToken& cancel) {
         m_downReason = std::move(reason);
         m_downUntil = cancel.isCancelled() ? QDeadlineTimer() : QDeadlineTimer(SchemaStore::kRetryAfter);
         return unavailable(m_downReason);

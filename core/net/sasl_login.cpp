@@ -40,12 +40,12 @@ Result<std::shared_ptr<const ByteBuffer>> oneFieldRequest(const SchemaRegistry& 
                                                           DraftValue value) {
     const auto layout = registry.request(apiKey, version, settings.schemas);
     if (!layout) {
-        return tl::unexpected(layout.error());
+        return std::unexpected(layout.error());
     }
     ValueDraft body = ValueDraft::fromDefaults((*layout)->spec);
     setField(body.root, field, std::move(value));
     return makeRequestFrame(registry, {apiKey, version, settings.clientId, nullptr, &body}, settings.schemas)
-        .map([](const RequestFrame& frame) { return frame.bytes; });
+        .transform([](const RequestFrame& frame) { return frame.bytes; });
 }
 
 }  // namespace
@@ -89,12 +89,12 @@ Result<SaslLogin::Step> SaslLogin::start() {
         m_settings.onStep(ConnectionStep::Token, mechanism.has_value(), details);
     }
     if (!mechanism) {
-        return tl::unexpected(mechanism.error());
+        return std::unexpected(mechanism.error());
     }
     m_mechanism = std::move(*mechanism);
     return oneFieldRequest(m_registry, m_settings, api_key::kSaslHandshake, m_handshakeVersion, "Mechanism",
                            DraftText{m_settings.security->settings().sasl->mechanism})
-        .map([](const auto& frame) {
+        .transform([](const auto& frame) {
             return Step{frame, nullptr};
         });
 }
@@ -111,8 +111,8 @@ Result<SaslLogin::Step> SaslLogin::takeExchange(const Exchange& exchange) {
     if (const auto failed = failureOf(exchange)) {
         // After handshake v0 that is how a broker refuses.
         const bool isRefusal = failed->error.id == MessageId::ConnectionClosed && !m_rounds.empty();
-        return tl::unexpected(isRefusal ? m_mechanism->explainRefusal("the broker closed the connection")
-                                        : failed->error);
+        return std::unexpected(isRefusal ? m_mechanism->explainRefusal("the broker closed the connection")
+                                         : failed->error);
     }
     if (!m_rounds.empty() && m_handshakeVersion == 0) {
         return takeChallenge(asText(*exchange.response).substr(sizeof(std::int32_t)));
@@ -151,7 +151,7 @@ Result<SaslLogin::Step> SaslLogin::takeAuthenticate(const NodeRef& body) {
         const std::string text = textField(body, "errorMessage").value_or("").substr(0, kMaxShownBytes);
         const std::string refusal = m_registry.errorName(static_cast<int>(code)) + (text.empty() ? "" : ", " + text);
         m_rounds.push_back("< " + refusal);
-        return tl::unexpected(m_mechanism->explainRefusal(refusal));
+        return std::unexpected(m_mechanism->explainRefusal(refusal));
     }
     m_lifetimeMs = std::clamp<std::int64_t>(integerField(body, "sessionLifetimeMs", 0), 0, kMaxLifetimeMs);
     const auto challenge = body.findField("authBytes");
@@ -175,7 +175,7 @@ Result<SaslLogin::Step> SaslLogin::send(const SaslToken& token) {
     const auto frame = tokenFrame(token.bytes);
     const auto masked = tokenFrame(token.masked);
     if (!frame || !masked) {
-        return tl::unexpected(frame ? masked.error() : frame.error());
+        return std::unexpected(frame ? masked.error() : frame.error());
     }
     const bool isRaw = m_handshakeVersion == 0;
     return Step{*frame, token.masked == token.bytes ? nullptr : *masked, isRaw, isRaw && token.isUnanswered};

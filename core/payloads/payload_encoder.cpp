@@ -78,7 +78,7 @@ Result<PayloadEncoder> PayloadEncoder::create(SchemaStore& schemas, const Payloa
         return each->source.format == PayloadFormat::Json ? parseJson(each->source.text, limits) : JsonValue();
     });
     if (!jsonSchema) {
-        return tl::unexpected(jsonSchema.error());
+        return std::unexpected(jsonSchema.error());
     }
     const PayloadSchema& schema = **found;
     encoder.m_schema = *found;
@@ -86,7 +86,7 @@ Result<PayloadEncoder> PayloadEncoder::create(SchemaStore& schemas, const Payloa
     encoder.m_jsonSchema = *jsonSchema;
     const auto id = registryPrefix(choice.schema, schema.source);
     if (!id) {
-        return tl::unexpected(id.error());
+        return std::unexpected(id.error());
     }
     ByteWriter prefix;
     prefix.putBytes(*id);
@@ -129,14 +129,14 @@ Result<ByteBuffer> PayloadEncoder::body(std::string_view text) const {
         return failure(MessageId::Other, {value.error().text()});
     }
     if (m_format == PayloadFormat::Json) {
-        return checkJsonSchema(m_jsonSchema, *value).map([text] { return ByteBuffer(text.begin(), text.end()); });
+        return checkJsonSchema(m_jsonSchema, *value).transform([text] { return ByteBuffer(text.begin(), text.end()); });
     }
     return m_message != nullptr ? encodeProtobuf(*m_message, *value)
                                 : encodeAvro(m_schema->avro.root(), *value, !m_prefix.empty());
 }
 
 Result<ByteBuffer> PayloadEncoder::encode(std::string_view text) const {
-    return body(text).map([this](ByteBuffer bytes) {
+    return body(text).transform([this](ByteBuffer bytes) {
         bytes.insert(bytes.begin(), m_prefix.begin(), m_prefix.end());
         return bytes;
     });

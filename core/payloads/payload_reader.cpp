@@ -24,7 +24,7 @@ std::optional<DecodedPayload> decodeSide(PayloadDecoder& decoder, const RecordVi
 Result<std::shared_ptr<SchemaStore>> readSchemaFolder(const std::string& path, const Limits& limits) {
     SchemaCatalog catalog(path, limits);
     if (const auto added = catalog.addFolder(path); !added) {
-        return tl::unexpected(added.error());
+        return std::unexpected(added.error());
     }
     if (catalog.isEmpty()) {
         return failure(MessageId::FileUnreadable, {path, "it has no .avsc, .proto or .json files"});
@@ -38,11 +38,11 @@ Result<std::shared_ptr<SchemaStore>> readSchemaFolder(const std::string& path, c
 Result<PayloadReader> PayloadReader::create(const PayloadOptions& options) {
     const auto keyChoice = PayloadChoice::parse(options.keyAs);
     if (!keyChoice) {
-        return tl::unexpected(keyChoice.error());
+        return std::unexpected(keyChoice.error());
     }
     const auto valueChoice = PayloadChoice::parse(options.valueAs);
     if (!valueChoice) {
-        return tl::unexpected(valueChoice.error());
+        return std::unexpected(valueChoice.error());
     }
     auto settings = std::make_shared<PayloadSettings>();
     settings->schemas = options.schemas;

@@ -102,7 +102,7 @@ void SchemaCatalog::addRecord(const RecordView& record) {
 Result<void> SchemaCatalog::addIndex(const std::string& path, const std::map<std::string, SchemaText>& files) {
     const auto index = readSchemaFile(path, m_limits);
     if (!index) {
-        return tl::unexpected(index.error());
+        return std::unexpected(index.error());
     }
     int number = 0;
     for (const std::string& line : splitList(index->text, "\r\n")) {
@@ -131,7 +131,7 @@ Result<void> SchemaCatalog::addIndex(const std::string& path, const std::map<std
 Result<void> SchemaCatalog::addFolder(const std::string& path) {
     const auto folder = listInput(path, m_limits);
     if (!folder) {
-        return tl::unexpected(folder.error());
+        return std::unexpected(folder.error());
     }
     std::map<std::string, SchemaText> files;
     for (const InputFile& file : folder->files) {
@@ -145,7 +145,7 @@ Result<void> SchemaCatalog::addFolder(const std::string& path) {
             continue;
         }
         if (!schema) {
-            return tl::unexpected(schema.error());
+            return std::unexpected(schema.error());
         }
         const std::string stem = name.substr(0, name.rfind('.'));
         if (stem.find_first_not_of("0123456789") == std::string::npos) {
@@ -228,7 +228,7 @@ Result<SchemaText> SchemaCatalog::find(const SchemaKey& key) const {
     }
     Result<const Entry*> found = key.kind == SchemaKind::Id ? findId(key) : findExactly(wanted);
     if (!found) {
-        return tl::unexpected(found.error());
+        return std::unexpected(found.error());
     }
     const Entry* entry = *found;
     if (entry == nullptr && key.kind == SchemaKind::Subject && key.number == SchemaKey::kLatest) {

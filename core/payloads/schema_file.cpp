@@ -71,7 +71,7 @@ Result<SchemaText> readSchemaFile(const std::string& path, const Limits& limits)
     const auto bytes =
         openInput(path, limits).and_then([&](const auto& source) { return source->bytes(0, limits.schemaFile + 1); });
     if (!bytes) {
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     }
     std::string_view text = asText(*bytes);
     if (isAvroFileName(path) && text.starts_with(kAvroContainerMagic)) {

@@ -51,7 +51,7 @@ Result<void> SchemaStore::compile(PayloadSchema& schema, const SchemaText::Refer
     auto fetched =
         fetch(part.key, cancel).and_then([&](SchemaText text) { return withNeighbours(part.key, std::move(text)); });
     if (!fetched) {
-        return tl::unexpected(fetched.error());
+        return std::unexpected(fetched.error());
     }
     const SchemaText& text = schema.needed[part.key] = std::move(*fetched);
     std::uint64_t size = 0;
@@ -102,7 +102,7 @@ SchemaLookup SchemaStore::find(const SchemaKey& key, const CancelToken& cancel) 
         return failure(MessageId::SchemaUnavailable, {key.toString(), "not loaded"});
     }
     schema->source = schema->needed[key];
-    SchemaLookup found = compiled ? SchemaLookup(schema) : tl::unexpected(compiled.error());
+    SchemaLookup found = compiled ? SchemaLookup(schema) : std::unexpected(compiled.error());
     const bool isFinal = found && key.kind != SchemaKey::Kind::Subject;
     const std::scoped_lock lock(m_mutex);
     if (m_cache.size() >= kMaxCached) {

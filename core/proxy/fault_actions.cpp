@@ -98,7 +98,7 @@ Result<void> FaultActions::apply(const FaultRule& rule, const FaultRule& action)
         case FaultAction::Set:
         case FaultAction::Remove:
             return applyPathEdit(action.isOnResponse ? *responseOf(frame) : *requestOf(frame), pathEditOf(action))
-                .map([&frame](FrameBytes edited) { frame = std::move(edited); });
+                .transform([&frame](FrameBytes edited) { frame = std::move(edited); });
         case FaultAction::Cap:
             frame =
                 exchange.apiKey == api_key::kApiVersions ? withVersionCaps(*responseOf(frame), action.caps) : nullptr;
@@ -136,7 +136,7 @@ Result<void> FaultActions::respondWithError(const FaultRule& error) {
         m_proxied.outcome = ProxiedExchange::Outcome::Close;  // as a broker does
         return {};
     }
-    return errorsFor(*wholeRequest(), error).map([this](FrameBytes response) {
+    return errorsFor(*wholeRequest(), error).transform([this](FrameBytes response) {
         m_proxied.exchange.response = std::move(response);
         addBrokers();
     });
@@ -163,7 +163,7 @@ Result<void> FaultActions::failEntries(const FaultRule& rule, const FaultRule& e
     if (!error.isOnResponse && ((parts.others == nullptr && !isFetch) || exchange.noResponseByDesign)) {
         return respondWithError(error);
     }
-    return errorsFor(*requestOf(parts.matching), error).map([&](const FrameBytes& errors) {
+    return errorsFor(*requestOf(parts.matching), error).transform([&](const FrameBytes& errors) {
         if (error.isOnResponse && parts.others == nullptr && !isFetch) {
             m_proxied.exchange.response = errors;
             addBrokers();

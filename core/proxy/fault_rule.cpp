@@ -109,7 +109,7 @@ public:
         }
         m_rest = m_line.substr(arrow + 2);
         if (auto read = readActions(); !read) {
-            return tl::unexpected(std::move(read.error()));
+            return std::unexpected(std::move(read.error()));
         }
         if (!m_rule.isOnResponse && filter->root() != nullptr && testsResponse(*filter->root(), m_vocabulary)) {
             return invalid(m_line, "the filter tests the response, but the action applies to the request");
@@ -123,7 +123,7 @@ public:
 
 private:
     // `at` is part of the line.
-    tl::unexpected<Error> invalid(std::string_view at, std::string cause) const {
+    std::unexpected<Error> invalid(std::string_view at, std::string cause) const {
         const auto column = std::count_if(m_line.data(), at.data(), [](char c) { return (c & 0xC0) != 0x80; }) + 1;
         return failure(MessageId::RuleInvalid, {std::to_string(m_number), std::to_string(column), std::move(cause)});
     }
@@ -191,7 +191,7 @@ private:
             return invalid(size, "expected pieces response SIZE [every 10ms], with 1 byte to 1MiB");
         }
         m_rule.pace.pieceBytes = static_cast<std::size_t>(*bytes.number);
-        return (takeKeyword("every") ? readDuration(takeWord()) : 0).map([this](double ms) {
+        return (takeKeyword("every") ? readDuration(takeWord()) : 0).transform([this](double ms) {
             m_rule.pace.pause = std::chrono::milliseconds(static_cast<std::int64_t>(ms));
         });
     }
@@ -240,11 +240,11 @@ private:
         }
         switch (m_rule.action) {
             case FaultAction::Delay:
-                return readDuration(takeWord()).map([this](double ms) { m_rule.delayMs = ms; });
+                return readDuration(takeWord()).transform([this](double ms) { m_rule.delayMs = ms; });
             case FaultAction::Bandwidth:
                 return readRate(takeWord());
             case FaultAction::Error:
-                return readCode(takeWord(), FilterKind::ErrorCode, "error").map([this](std::int16_t code) {
+                return readCode(takeWord(), FilterKind::ErrorCode, "error").transform([this](std::int16_t code) {
                     m_rule.errorCode = code;
                 });
             case FaultAction::Pieces:
@@ -293,7 +293,7 @@ private:
         std::string names;
         for (const FaultPreset& preset : kFaultPresets) {
             if (preset.name == name) {
-                return RuleParser(preset.rule, m_number, m_vocabulary).parse().map([this](FaultRule rule) {
+                return RuleParser(preset.rule, m_number, m_vocabulary).parse().transform([this](FaultRule rule) {
                     m_rule = std::move(rule);
                 });
             }
@@ -354,7 +354,7 @@ private:
             const auto api = readCode(item.substr(0, equals), FilterKind::Api, "api");
             const auto version = readCode(item.substr(equals + 1), FilterKind::Integer, "version");
             if (!api || !version) {
-                return tl::unexpected(api ? version.error() : api.error());
+                return std::unexpected(api ? version.error() : api.error());
             }
             if (*version < 0) {
                 return invalid(item, "a version is 0 or more");
@@ -395,7 +395,7 @@ private:
                                                               : m_rule.jitterMs;
                 option = *ms;
             } else {
-                return tl::unexpected(ms.error());
+                return std::unexpected(ms.error());
             }
         }
         return {};
@@ -439,7 +439,7 @@ Result<std::vector<FaultRule>> parseFaultRules(std::string_view bytes, const Sch
         }
         auto rule = RuleParser(line, number, vocabulary).parse();
         if (!rule) {
-            return tl::unexpected(std::move(rule.error()));
+            return std::unexpected(std::move(rule.error()));
         }
         rules.push_back(std::move(*rule));
     }

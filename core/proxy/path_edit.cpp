@@ -52,7 +52,7 @@ Result<DraftWithRemarks> editTemplate(const std::shared_ptr<const MessageSpec>& 
         }
         first = first.value_or(body.error());
     }
-    return first ? Result<DraftWithRemarks>(tl::unexpected(*first))
+    return first ? Result<DraftWithRemarks>(std::unexpected(*first))
                  : DraftWithRemarks{ValueDraft::fromDefaults(spec), {}};
 }
 
@@ -196,7 +196,7 @@ Result<FrameBytes> applyPathEdit(const ValueTree& frame, const PathEdit& edit) {
     const MessageLayout& layout = *frame.layouts.back();
     const auto source = checkedTemplate(layout.spec, edit);
     if (!source && source.error().id != MessageId::UnknownField) {
-        return tl::unexpected(source.error());
+        return std::unexpected(source.error());
     }
     PathEditor editor(layout);
     if (!source ||

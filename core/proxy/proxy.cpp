@@ -41,7 +41,7 @@ Proxy::~Proxy() {
 Result<std::unique_ptr<Proxy>> Proxy::start(ProxySettings settings, std::shared_ptr<ExchangeStore> store,
                                             std::vector<FaultRule> rules) {
     if (const auto& security = settings.upstream.security; security != nullptr && !security->tlsContext()) {
-        return tl::unexpected(security->tlsContext().error());
+        return std::unexpected(security->tlsContext().error());
     }
     std::unique_ptr<Proxy> proxy(new Proxy(settings.upstream, std::move(store)));
     Result<void> listening;
@@ -54,7 +54,7 @@ Result<std::unique_ptr<Proxy>> Proxy::start(ProxySettings settings, std::shared_
         self->m_server->setRules(std::move(rules));
         listening = self->m_server->listen();
     });
-    return listening.map([&proxy] { return std::move(proxy); });
+    return listening.transform([&proxy] { return std::move(proxy); });
 }
 
 void Proxy::runInThread(const std::function<void()>& work) const {
@@ -101,7 +101,7 @@ Result<Endpoint> parseListenAddress(std::string text) {
         return Endpoint::parse(text);
     }
     text.back() = '1';
-    return Endpoint::parse(text).map([](const Endpoint& address) { return Endpoint{address.host, 0}; });
+    return Endpoint::parse(text).transform([](const Endpoint& address) { return Endpoint{address.host, 0}; });
 }
 
 Result<std::shared_ptr<const TlsContext>> generatedClientTls(const std::string& host,

@@ -70,7 +70,7 @@ Result<std::shared_ptr<const ValueTree>> openControlValue(const SchemaRegistry& 
     }
     const auto layout = registry.layout(control.definition, control.valueVersion);
     if (!layout) {
-        return tl::unexpected(layout.error());
+        return std::unexpected(layout.error());
     }
     if (control.versionIsPrefix) {
         value = {value.buffer, value.offset + kVersionSize, value.length - kVersionSize};

@@ -28,7 +28,7 @@ Result<int> newestStableVersion(const SchemaRegistry& registry, const std::strin
                                 const SchemaChoice& choice) {
     const auto spec = registry.spec(definition, choice);
     if (!spec) {
-        return tl::unexpected<Error>(spec.error());
+        return std::unexpected<Error>(spec.error());
     }
     const SchemaChoice newest = newestChoice(registry, definition, choice);
     const VersionRange versions = registry.versionsOf(definition, newest);

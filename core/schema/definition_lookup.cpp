@@ -28,16 +28,16 @@ Result<Index> DefinitionLookup::pickByName(std::string_view name, int version, c
 
 Result<Index> DefinitionLookup::pickByKey(MessageType type, int apiKey, int version, const SchemaChoice& choice) const {
     return pick(m_store.byApiKey(type, apiKey), version, choice,
-                [&] { return failure(MessageId::UnknownApiKey, {std::to_string(apiKey)}).value(); });
+                [&] { return failure(MessageId::UnknownApiKey, {std::to_string(apiKey)}).error(); });
 }
 
 Result<std::vector<Index>> DefinitionLookup::allByName(std::string_view name, const SchemaChoice& choice) const {
     if (const auto status = checkRelease(choice); !status) {
-        return tl::unexpected(status.error());
+        return std::unexpected(status.error());
     }
     auto candidates = within(choice, m_store.byName(name));
     if (candidates.empty()) {
-        return tl::unexpected(unknownName(name));
+        return std::unexpected(unknownName(name));
     }
     return candidates;
 }
@@ -66,11 +66,11 @@ Result<Index> DefinitionLookup::pick(std::span<const Index> candidates, int vers
         }
     }
     if (const auto status = checkRelease(choice); !status) {
-        return tl::unexpected(status.error());
+        return std::unexpected(status.error());
     }
     const auto chosen = within(choice, candidates);
     if (chosen.empty()) {
-        return tl::unexpected(unknown());
+        return std::unexpected(unknown());
     }
     const std::string& name = m_store.heads()[chosen.front()].name;
     const VersionRange known = hull(chosen);
@@ -100,7 +100,7 @@ VersionRange DefinitionLookup::hull(const std::vector<Index>& candidates) const 
 }
 
 Error DefinitionLookup::unknownName(std::string_view name) const {
-    return failure(MessageId::UnknownMessage, {std::string(name), nearestSuffix(name, names())}).value();
+    return failure(MessageId::UnknownMessage, {std::string(name), nearestSuffix(name, names())}).error();
 }
 
 }  // namespace brokerscope

@@ -111,7 +111,7 @@ Result<void> DefinitionStore::add(const SchemaFiles& files) {
     for (const SchemaFile& file : files.definitions) {
         auto loaded = loadDefinition(file.text, {file.file, files.source, file.component, false});
         if (!loaded) {
-            return tl::unexpected(loaded.error());
+            return std::unexpected(loaded.error());
         }
         for (const Index other : byName((*loaded)->name)) {
             if (heads()[other].release == files.source) {
@@ -163,7 +163,7 @@ Result<std::shared_ptr<const MessageSpec>> DefinitionStore::spec(Index index) co
     Definition& definition = *m_impl->definitions[index];
     std::call_once(definition.once, [&] { m_impl->parse(index); });
     if (definition.error) {
-        return tl::unexpected(*definition.error);
+        return std::unexpected(*definition.error);
     }
     return definition.spec;
 }
@@ -179,7 +179,7 @@ Result<std::shared_ptr<const MessageLayout>> DefinitionStore::layout(Index index
     }
     const auto loaded = spec(index);
     if (!loaded) {
-        return tl::unexpected(loaded.error());
+        return std::unexpected(loaded.error());
     }
     auto made = MessageLayout::make(*loaded, static_cast<std::int16_t>(version));
     const std::unique_lock lock(m_impl->layoutsMutex);

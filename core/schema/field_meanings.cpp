@@ -128,7 +128,7 @@ Result<FieldMeanings> FieldMeanings::read(const std::vector<OverlayText>& texts)
             readFieldRules(parseDefinitionText(text.text, text.file), text.file, impl->tables, impl->rules);
         }
     } catch (const SchemaFault& fault) {
-        return tl::unexpected(overlayError(fault));
+        return std::unexpected(overlayError(fault));
     }
     impl->index();
     return FieldMeanings(std::move(impl));

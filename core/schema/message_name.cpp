@@ -48,7 +48,7 @@ Result<std::string> definitionNamed(const SchemaRegistry& registry, const Schema
     return failure(MessageId::NotInRelease, {*definition, release, others});
 }
 
-tl::unexpected<Error> unknownRelease(const std::string& release, const std::vector<std::string>& known) {
+std::unexpected<Error> unknownRelease(const std::string& release, const std::vector<std::string>& known) {
     return failure(MessageId::UnknownRelease, {release, fmt::format("{}", fmt::join(known, ", "))});
 }
 
@@ -56,11 +56,11 @@ Result<std::int16_t> requestNamed(const SchemaRegistry& registry, const SchemaCh
                                   const std::string& what) {
     const auto definition = definitionNamed(registry, choice, name);
     if (!definition) {
-        return tl::unexpected(definition.error());
+        return std::unexpected(definition.error());
     }
     const auto spec = registry.spec(*definition, choice);
     if (!spec) {
-        return tl::unexpected(spec.error());
+        return std::unexpected(spec.error());
     }
     if ((*spec)->type != MessageType::Request) {
         return failure(MessageId::InvalidValue, {what, name, "a request"});

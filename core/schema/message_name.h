@@ -14,7 +14,7 @@ Result<std::string> definitionNamed(const SchemaRegistry& registry, const Schema
                                     const std::string& name);
 
 // UnknownRelease with those that are known.
-tl::unexpected<Error> unknownRelease(const std::string& release, const std::vector<std::string>& known);
+std::unexpected<Error> unknownRelease(const std::string& release, const std::vector<std::string>& known);
 
 // The API key of a request that is named so. `what` says what the name is of, in errors: as definitionNamed(), and
 // InvalidValue for what is no request.

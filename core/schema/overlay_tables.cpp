@@ -195,7 +195,7 @@ Result<OverlayTables> readOverlayTables(const std::vector<OverlayText>& texts, c
     try {
         return TableReader(registry).read(texts);
     } catch (const SchemaFault& fault) {
-        return tl::unexpected(overlayError(fault));
+        return std::unexpected(overlayError(fault));
     }
 }
 

@@ -49,7 +49,7 @@ Overlays& Overlays::operator=(Overlays&&) noexcept = default;
 Result<Overlays> Overlays::read(const std::vector<OverlayText>& texts, const SchemaRegistry& registry) {
     auto tables = readOverlayTables(texts, registry);
     if (!tables) {
-        return tl::unexpected(tables.error());
+        return std::unexpected(tables.error());
     }
     return Overlays(std::make_unique<Impl>(Impl{std::move(*tables)}));
 }

@@ -33,7 +33,7 @@ Result<void> forEachObject(std::string_view text, const std::string& file, std::
         }
         return {};
     } catch (const SchemaFault& fault) {
-        return tl::unexpected(fault.error);
+        return std::unexpected(fault.error);
     }
 }
 

@@ -112,14 +112,14 @@ struct SchemaRegistry::Impl {
     }
 
     Result<std::shared_ptr<const MessageLayout>> layoutOf(const Result<Index>& index, int version) const {
-        return index ? store.layout(*index, version) : tl::unexpected(index.error());
+        return index ? store.layout(*index, version) : std::unexpected(index.error());
     }
 
     // The header version must be one that some header definition has.
     Result<void> checkHeaders(Index index) const {
         const auto spec = store.spec(index);
         if (!spec) {
-            return tl::unexpected(spec.error());
+            return std::unexpected(spec.error());
         }
         const char* header = (*spec)->type == MessageType::Request ? "RequestHeader" : "ResponseHeader";
         for (const auto& [versions, target] : (*spec)->headerVersions) {
@@ -153,12 +153,12 @@ Result<std::shared_ptr<const SchemaRegistry>> SchemaRegistry::load(const std::ve
     for (const std::string& path : paths) {
         auto files = readSchemaSource(path, limits);
         if (!files) {
-            return tl::unexpected(files.error());
+            return std::unexpected(files.error());
         }
         files->source = sourceName(path, impl->releases);
         const Result<void> status = impl->store.add(*files).and_then([&] { return impl->addFacts(*files, path); });
         if (!status) {
-            return tl::unexpected(status.error());
+            return std::unexpected(status.error());
         }
         impl->releases.push_back(files->source);
     }
@@ -168,7 +168,7 @@ Result<std::shared_ptr<const SchemaRegistry>> SchemaRegistry::load(const std::ve
     impl->releases.insert(impl->releases.end(), embedded.begin(), embedded.end());
     for (Index index = 0; index < loaded; ++index) {
         if (const auto status = impl->checkHeaders(index); !status) {
-            return tl::unexpected(status.error());
+            return std::unexpected(status.error());
         }
     }
     return std::shared_ptr<const SchemaRegistry>(new SchemaRegistry(std::move(impl)));
@@ -206,7 +206,7 @@ Result<std::shared_ptr<const MessageLayout>> SchemaRegistry::responseHeader(int 
 Result<int> SchemaRegistry::requestHeaderVersion(int apiKey, int version, const SchemaChoice& choice) const {
     return m_impl->lookup.pickByKey(MessageType::Request, apiKey, version, choice)
         .and_then([&](Index index) { return m_impl->store.spec(index); })
-        .map([&](const std::shared_ptr<const MessageSpec>& spec) {
+        .transform([&](const std::shared_ptr<const MessageSpec>& spec) {
             return brokerscope::requestHeaderVersion(*spec, version);
         });
 }
@@ -214,7 +214,7 @@ Result<int> SchemaRegistry::requestHeaderVersion(int apiKey, int version, const 
 Result<int> SchemaRegistry::responseHeaderVersion(int apiKey, int version, const SchemaChoice& choice) const {
     return m_impl->lookup.pickByKey(MessageType::Response, apiKey, version, choice)
         .and_then([&](Index index) { return m_impl->store.spec(index); })
-        .map([&](const std::shared_ptr<const MessageSpec>& spec) {
+        .transform([&](const std::shared_ptr<const MessageSpec>& spec) {
             return brokerscope::responseHeaderVersion(*spec, version);
         });
 }
@@ -226,7 +226,7 @@ Result<std::shared_ptr<const MessageSpec>> SchemaRegistry::spec(std::string_view
     }
     const auto candidates = m_impl->lookup.allByName(name, choice);
     if (!candidates) {
-        return tl::unexpected(candidates.error());
+        return std::unexpected(candidates.error());
     }
     // max_element gives the first of equals, so the newest release.
     const auto newest = std::max_element(candidates->begin(), candidates->end(), [&](Index a, Index b) {

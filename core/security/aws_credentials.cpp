@@ -46,7 +46,7 @@ Result<AwsCredentials> localAwsCredentials(const std::string& profile) {
             "AWS_SHARED_CREDENTIALS_FILE", environmentOr("HOME", environmentOr("USERPROFILE")) + "/.aws/credentials");
         const auto text = decodeConfigText(readSecurityFile(path).value_or(""), path);
         if (!text) {
-            return tl::unexpected(text.error());
+            return std::unexpected(text.error());
         }
         credentials = credentialsOfProfile(*text, name);
         credentials.source = fmt::format("profile {} of {}", name, path);

@@ -72,10 +72,10 @@ std::vector<ProviderReference> referencesOf(const ClientConfig& config, std::str
     return references;
 }
 
-tl::unexpected<Error> referenceError(Error error, const ClientConfig::Entry& entry,
-                                     const ProviderReference& reference) {
+std::unexpected<Error> referenceError(Error error, const ClientConfig::Entry& entry,
+                                      const ProviderReference& reference) {
     error.arguments.front().insert(0, fmt::format("{}: {}: ", entry.origin, reference.text));
-    return tl::unexpected(std::move(error));
+    return std::unexpected(std::move(error));
 }
 
 // Java substitutes before it parses a JAAS entry, so escapes in the value count. What it could not parse is literal.
@@ -150,7 +150,7 @@ Result<ClientConfig> ClientConfig::fromFile(WrittenConfig written) {
         } else if (const auto added =
                        config.add(property.key, {property.value, place + ": " + property.key, {}, folder});
                    !added) {
-            return tl::unexpected(added.error());
+            return std::unexpected(added.error());
         }
     }
     for (auto& [key, entry] : config.m_entries) {
@@ -194,7 +194,7 @@ Result<void> ClientConfig::addOptions(std::string_view key, const Entry& compoun
                              compound.value.find('}') == compound.value.size() - 1;
     const auto setting = splitCompoundSetting(key, isReference ? "" : compound.value, compound.origin);
     if (!setting) {
-        return tl::unexpected(setting.error());
+        return std::unexpected(setting.error());
     }
     std::erase_if(m_entries,
                   [&](const auto& each) { return each.second.parent == key && each.second.layer <= compound.layer; });
@@ -250,7 +250,7 @@ Result<ClientConfig> ClientConfig::resolved() const {
             return config.addOptions(kJaasKey, entry);
         });
         if (!added) {
-            return tl::unexpected(added.error());
+            return std::unexpected(added.error());
         }
     }
     for (auto& [key, entry] : config.m_entries) {
@@ -259,7 +259,7 @@ Result<ClientConfig> ClientConfig::resolved() const {
             continue;
         }
         if (!replacement) {
-            return tl::unexpected(replacement.error());
+            return std::unexpected(replacement.error());
         }
         entry = std::move(*replacement);
         if (!entry.reference.empty() && isOfKind(key, ConfigKeyKind::Path)) {

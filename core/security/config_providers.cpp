@@ -159,7 +159,7 @@ std::vector<ProviderReference> findReferences(std::string_view value, const std:
 }
 
 Result<std::string> referenceSource(const ProviderReference& reference, const ClientConfig& config) {
-    return providerSource(reference, config).map([](const ProviderSource& source) {
+    return providerSource(reference, config).transform([](const ProviderSource& source) {
         return (source.kind == ProviderSource::Kind::Variable ? "environment variable " : "file ") + source.name;
     });
 }

@@ -51,7 +51,7 @@ public:
         return begin == end ? std::nullopt : std::optional(std::string(m_text.substr(begin, end - begin)));
     }
 
-    tl::unexpected<Error> expected(std::string_view what) const {
+    std::unexpected<Error> expected(std::string_view what) const {
         return failure(MessageId::Other, {fmt::format("expected {} at character {} of the value", what, m_at + 1)});
     }
 

@@ -73,7 +73,7 @@ public:
         return securityError(MessageId::BadCredentials,
                              fmt::format("The AWS credentials from {} were rejected: {}", m_source, refusal),
                              "Check that they are current and that their policy allows kafka-cluster:Connect.")
-            .value();
+            .error();
     }
     StepDetails tokenDetails() const override { return {{"source", m_source}}; }
 

@@ -48,7 +48,7 @@ public:
 
     Result<std::optional<SaslToken>> respond(std::string_view challenge) override {
         if (m_challenge) {
-            return tl::unexpected(explainRefusal(*m_challenge));
+            return std::unexpected(explainRefusal(*m_challenge));
         }
         if (challenge.empty()) {
             return std::nullopt;
@@ -66,7 +66,7 @@ public:
                                m_token.claims.empty() ? "It is not a JWT" : "It has " + m_token.claims),
                    "Compare it with the broker's sasl.oauthbearer.expected.audience, expected.issuer and JWKS; "
                    "the broker's log has the reason.")
-            .value();
+            .error();
     }
 
     StepDetails tokenDetails() const override {

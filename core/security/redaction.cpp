@@ -39,7 +39,7 @@ public:
     }
 
     Result<std::optional<SaslToken>> respond(std::string_view challenge) override {
-        return m_mechanism->respond(challenge).map_error(
+        return m_mechanism->respond(challenge).transform_error(
             [this](const Error& error) { return redacted(error, m_values); });
     }
 

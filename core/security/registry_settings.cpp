@@ -76,7 +76,7 @@ Result<RegistrySettings> registrySettings(const ClientConfig& config) {
     settings.tls.key = {ssl("key.location"), ssl("keystore.key"), ssl("key.password")};
     const std::string check = asciiLowered(ssl("endpoint.identification.algorithm", "https"));
     settings.tls.verifyHostName = !check.empty() && check != "none";
-    return readRegistryLogin(config, settings).map([&settings] { return settings; });
+    return readRegistryLogin(config, settings).transform([&settings] { return settings; });
 }
 
 }  // namespace brokerscope

@@ -19,7 +19,7 @@ public:
         return securityError(MessageId::BadCredentials,
                              fmt::format("The PLAIN login of \"{}\" failed: {}", m_username, refusal),
                              credentialAdvice("password", m_password, advice))
-            .value();
+            .error();
     }
 
 private:

@@ -39,7 +39,7 @@ public:
             return clientFinal(challenge);
         }
         if (const std::string error = scramAttribute(challenge, 'e'); !error.empty()) {
-            return tl::unexpected(explainRefusal(error));
+            return std::unexpected(explainRefusal(error));
         }
         if (fromBase64(scramAttribute(challenge, 'v')) != m_serverSignature) {
             return violation("the server's SCRAM signature is invalid");
@@ -60,12 +60,12 @@ public:
                            : credentialAdvice(
                                  "user name", m_settings.username,
                                  "Check the user name. SCRAM-SHA-256 and SCRAM-SHA-512 have separate credentials."))
-                .value();
+                .error();
         }
         return securityError(MessageId::BadCredentials,
                              fmt::format("Wrong {} password for \"{}\": {}", mechanism, m_settings.username, refusal),
                              credentialAdvice("password", m_settings.password, "The user exists; check the password."))
-            .value();
+            .error();
     }
 
 private:
@@ -74,7 +74,7 @@ private:
                            m_settings.isDelegationToken ? ",tokenauth=true" : "");
     }
 
-    tl::unexpected<Error> violation(const std::string& what) const {
+    std::unexpected<Error> violation(const std::string& what) const {
         return securityError(MessageId::SaslProtocol,
                              fmt::format("The server's {} message is invalid: {}", m_settings.mechanism, what),
                              "Check that this address points to the intended broker.");

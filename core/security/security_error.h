@@ -9,7 +9,7 @@
 namespace brokerscope {
 
 // `evidence` has no final period; `nextStep` is whole sentences. Neither may contain a secret.
-inline tl::unexpected<Error> securityError(MessageId cause, std::string evidence, std::string nextStep) {
+inline std::unexpected<Error> securityError(MessageId cause, std::string evidence, std::string nextStep) {
     return failure(cause, {std::move(evidence), std::move(nextStep)});
 }
 
@@ -31,13 +31,13 @@ inline std::string credentialAdvice(std::string_view what, std::string_view valu
            "belong to it.";
 }
 
-inline tl::unexpected<Error> wrongStorePassword(const std::string& store, const std::string& tried) {
+inline std::unexpected<Error> wrongStorePassword(const std::string& store, const std::string& tried) {
     return securityError(
         MessageId::StorePassword, (tried.empty() ? "A password is needed for " : "Wrong password for ") + store,
         credentialAdvice("password", tried, "Check ssl.truststore.password or ssl.keystore.password."));
 }
 
-inline tl::unexpected<Error> wrongKeyPassword(const std::string& store, const std::string& tried) {
+inline std::unexpected<Error> wrongKeyPassword(const std::string& store, const std::string& tried) {
     return securityError(MessageId::KeyPassword,
                          (tried.empty() ? "A password is needed for the key in " : "Wrong password for the key in ") +
                              store,

@@ -46,7 +46,7 @@ public:
         if (!m_error && !m_config.isUnresolved(key)) {
             m_error = securityError(MessageId::BadConfig, fmt::format("{} {}", entry ? entry->origin : key, problem),
                                     std::move(nextStep))
-                          .value();
+                          .error();
         }
     }
 
@@ -295,7 +295,7 @@ Result<SecuritySettings> securitySettings(const ClientConfig& config) {
                                  "Call ClientConfig::resolved() first.");
         }
     }
-    return reader.error() ? tl::unexpected(*reader.error()) : Result<SecuritySettings>(std::move(settings));
+    return reader.error() ? std::unexpected(*reader.error()) : Result<SecuritySettings>(std::move(settings));
 }
 
 }  // namespace brokerscope

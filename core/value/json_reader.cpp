@@ -35,7 +35,7 @@ public:
             const FieldSpec* field = isNext ? &spec.fields[next] : spec.find(member.name);
             if (field == nullptr) {
                 if (auto done = readSpecial(spec, member, made, isTop); !done) {
-                    return tl::unexpected<Error>(std::move(done.error()));
+                    return std::unexpected<Error>(std::move(done.error()));
                 }
                 continue;
             }
@@ -46,7 +46,7 @@ public:
             given[field->index] = true;
             auto value = readField(*field, member.value);
             if (!value) {
-                return tl::unexpected<Error>(std::move(value.error()));
+                return std::unexpected<Error>(std::move(value.error()));
             }
             made.fields[field->index] = std::move(*value);
         }
@@ -112,7 +112,9 @@ private:
             if (json.as<JsonValue::Array>() == nullptr && !isSequenced(json)) {
                 return wrongType(m_path, "an array of records or a base64 string", json);
             }
-            return m_readRecordList(json, m_path).map([](ByteBuffer bytes) { return DraftValue(std::move(bytes)); });
+            return m_readRecordList(json, m_path).transform([](ByteBuffer bytes) {
+                return DraftValue(std::move(bytes));
+            });
         }
         if (field.type != FieldType::Struct) {
             remarkEmptyRecords(field, json);
@@ -123,7 +125,7 @@ private:
                     return *number;
                 }
                 if (const std::string choices = namedNumberChoices(field); !choices.empty()) {
-                    return tl::unexpected(
+                    return std::unexpected(
                         Error{MessageId::JsonWrongType,
                               {m_path, value.error().arguments.at(1) + " or " + choices, "another string"},
                               std::nullopt,
@@ -141,7 +143,7 @@ private:
         }
         auto structure = readStruct(*field.structure, json, false);
         if (!structure) {
-            return tl::unexpected<Error>(std::move(structure.error()));
+            return std::unexpected<Error>(std::move(structure.error()));
         }
         return std::make_unique<DraftStruct>(std::move(*structure));
     }
@@ -157,7 +159,7 @@ private:
         if (member.name == "_trailing" && isTop) {
             auto bytes = hexFromJson(member.value, m_path);
             if (!bytes) {
-                return tl::unexpected<Error>(std::move(bytes.error()));
+                return std::unexpected<Error>(std::move(bytes.error()));
             }
             m_trailing = std::move(*bytes);
             return {};
@@ -185,9 +187,9 @@ private:
     }
 
     // The message itself has no path; it is called by its name.
-    tl::unexpected<Error> notAnObject(const StructSpec& spec, const JsonValue& json) const {
+    std::unexpected<Error> notAnObject(const StructSpec& spec, const JsonValue& json) const {
         auto error = wrongType(m_path.empty() ? spec.name : m_path, "an object", json);
-        error.value().path = m_path;
+        error.error().path = m_path;
         return error;
     }
 
@@ -195,8 +197,8 @@ private:
         m_diagnostics.push_back({Severity::Note, MessageId::Other, {std::move(sentence)}, {}, m_path});
     }
 
-    tl::unexpected<Error> repeated(const std::string& name) const {
-        return tl::unexpected<Error>(
+    std::unexpected<Error> repeated(const std::string& name) const {
+        return std::unexpected<Error>(
             Error{MessageId::InvalidValue, {m_path, name, "unique in its object"}, std::nullopt, m_path});
     }
 
@@ -212,12 +214,12 @@ Result<DraftWithRemarks> draftFromJson(std::shared_ptr<const MessageSpec> spec, 
                                        const Limits& limits, RecordListReader readRecordList) {
     const Result<JsonValue> document = parseJson(json, limits);
     if (!document) {
-        return tl::unexpected<Error>(document.error());
+        return std::unexpected<Error>(document.error());
     }
     DraftReader reader(readRecordList);
     auto root = reader.readStruct(spec->root, *document, true);
     if (!root) {
-        return tl::unexpected<Error>(std::move(root.error()));
+        return std::unexpected<Error>(std::move(root.error()));
     }
     DraftWithRemarks made;
     made.draft.root = std::move(*root);

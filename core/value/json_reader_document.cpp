@@ -71,7 +71,7 @@ public:
 
     Result<JsonValue> take() {
         if (m_error) {
-            return tl::unexpected<Error>(std::move(*m_error));
+            return std::unexpected<Error>(std::move(*m_error));
         }
         return std::move(m_root);
     }

@@ -12,8 +12,8 @@ namespace brokerscope {
 namespace {
 
 template <class T>
-tl::unexpected<Error> passOn(Result<T>& failed) {
-    return tl::unexpected<Error>(std::move(failed.error()));
+std::unexpected<Error> passOn(Result<T>& failed) {
+    return std::unexpected<Error>(std::move(failed.error()));
 }
 
 // The nearest of the names, or where none is near those that there are; what is no field has a name that begins with _.
@@ -32,9 +32,9 @@ std::string knownNames(const std::string& name, std::vector<std::string> known) 
                        all > kListed ? fmt::format(" and {} more", all - kListed) : std::string());
 }
 
-tl::unexpected<Error> unknownName(const std::string& name, const std::string& path,
-                                  const std::vector<std::string>& known) {
-    return tl::unexpected<Error>(Error{MessageId::UnknownField, {name, knownNames(name, known)}, std::nullopt, path});
+std::unexpected<Error> unknownName(const std::string& name, const std::string& path,
+                                   const std::vector<std::string>& known) {
+    return std::unexpected<Error>(Error{MessageId::UnknownField, {name, knownNames(name, known)}, std::nullopt, path});
 }
 
 Result<DraftTag> readUnknownTag(const JsonValue& json, const std::string& path) {
@@ -64,7 +64,7 @@ Result<DraftTag> readUnknownTag(const JsonValue& json, const std::string& path) 
         }
     }
     if (!hasNumber) {
-        return tl::unexpected<Error>(Error{
+        return std::unexpected<Error>(Error{
             MessageId::JsonWrongType, {path, "an object with tag and hex", "one without tag"}, std::nullopt, path});
     }
     return tag;
@@ -97,7 +97,7 @@ Result<void> checkPart(const std::string& name, const FieldSpec* field, const st
         for (std::size_t i = 1; i < known.size(); ++i) {
             expected += (i + 1 == known.size() ? " and " : ", ") + known[i];
         }
-        return tl::unexpected<Error>(
+        return std::unexpected<Error>(
             Error{MessageId::InvalidValue, {path, name, std::move(expected)}, std::nullopt, path});
     }
     return unknownName(name, path, known);
@@ -152,8 +152,8 @@ Result<FieldOverride> readOverride(const JsonValue& json, const FieldSpec* field
 
 }  // namespace
 
-tl::unexpected<Error> unknownField(const StructSpec& spec, const std::string& name, const std::string& path,
-                                   bool isTop) {
+std::unexpected<Error> unknownField(const StructSpec& spec, const std::string& name, const std::string& path,
+                                    bool isTop) {
     std::vector<std::string> known{"_unknownTags", "_overrides"};
     if (isTop) {
         known.emplace_back("_trailing");
@@ -199,7 +199,7 @@ Result<void> readOverrides(const JsonValue& json, DraftStruct& made, const std::
         const bool isRepeated = std::any_of(made.overrides.begin(), made.overrides.end(),
                                             [index](const auto& entry) { return entry.first == index; });
         if (isRepeated) {
-            return tl::unexpected<Error>(Error{
+            return std::unexpected<Error>(Error{
                 MessageId::InvalidValue, {memberPath, member.name, "unique in its object"}, std::nullopt, memberPath});
         }
         made.overrides.emplace_back(index, std::move(*told));

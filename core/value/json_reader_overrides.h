@@ -24,7 +24,7 @@ Result<void> readUnknownTags(const JsonValue& json, DraftStruct& made, const std
 Result<void> readOverrides(const JsonValue& json, DraftStruct& made, const std::string& path);
 
 // UnknownField for a name that `spec` lacks, with the nearest one that it has.
-tl::unexpected<Error> unknownField(const StructSpec& spec, const std::string& name, const std::string& path,
-                                   bool isTop);
+std::unexpected<Error> unknownField(const StructSpec& spec, const std::string& name, const std::string& path,
+                                    bool isTop);
 
 }  // namespace brokerscope

@@ -13,8 +13,8 @@
 namespace brokerscope {
 namespace {
 
-tl::unexpected<Error> failureAt(const std::string& path, MessageId id, std::vector<std::string> arguments) {
-    return tl::unexpected<Error>(Error{id, std::move(arguments), std::nullopt, path});
+std::unexpected<Error> failureAt(const std::string& path, MessageId id, std::vector<std::string> arguments) {
+    return std::unexpected<Error>(Error{id, std::move(arguments), std::nullopt, path});
 }
 
 // A pasted value may be long; its beginning is enough to find it.
@@ -46,7 +46,7 @@ Result<DraftValue> boolFromJson(const JsonValue& json, const std::string& path) 
     if (json.as<std::int64_t>() == nullptr && json.as<JsonBigInteger>() == nullptr) {
         return wrongType(path, "true or false", json);
     }
-    return integerFromJson(json, 0, 255, path).map([](std::int64_t value) { return DraftValue(value); });
+    return integerFromJson(json, 0, 255, path).transform([](std::int64_t value) { return DraftValue(value); });
 }
 
 Result<DraftValue> realFromJson(const JsonValue& json, const std::string& path) {
@@ -111,7 +111,7 @@ Result<DraftValue> textualFromJson(FieldType type, const JsonValue& json, const 
 
 }  // namespace
 
-tl::unexpected<Error> wrongType(const std::string& path, std::string expected, const JsonValue& found) {
+std::unexpected<Error> wrongType(const std::string& path, std::string expected, const JsonValue& found) {
     return failureAt(path, MessageId::JsonWrongType, {path, std::move(expected), std::string(found.kindName())});
 }
 
@@ -138,7 +138,7 @@ Result<ByteBuffer> hexFromJson(const JsonValue& json, const std::string& path) {
     if (text == nullptr) {
         return wrongType(path, "a hexadecimal string", json);
     }
-    return fromHex(*text).map_error([&path](Error error) {
+    return fromHex(*text).transform_error([&path](Error error) {
         error.path = path;
         return error;
     });
@@ -162,7 +162,7 @@ Result<DraftValue> scalarFromJson(FieldType type, const JsonValue& json, const s
             break;
     }
     const IntegerLimits limits = integerLimits(type).value_or(IntegerLimits{});
-    return integerFromJson(json, limits.least, limits.greatest, path).map([](std::int64_t value) {
+    return integerFromJson(json, limits.least, limits.greatest, path).transform([](std::int64_t value) {
         return DraftValue(value);
     });
 }

@@ -27,6 +27,6 @@ Result<ByteBuffer> hexFromJson(const JsonValue& json, const std::string& path);
 Result<std::int64_t> integerFromJson(const JsonValue& json, std::int64_t least, std::int64_t greatest,
                                      const std::string& path);
 
-tl::unexpected<Error> wrongType(const std::string& path, std::string expected, const JsonValue& found);
+std::unexpected<Error> wrongType(const std::string& path, std::string expected, const JsonValue& found);
 
 }  // namespace brokerscope

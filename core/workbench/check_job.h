@@ -51,7 +51,7 @@ private:
     std::chrono::milliseconds patienceLeft() const;
     void tell(CheckOutcome outcome, const Item& item);
     Error whyNothing(const BrokerVersions& versions) const;
-    void fail(const Error& error) { finish(tl::unexpected(error)); }
+    void fail(const Error& error) { finish(std::unexpected(error)); }
     const MinimalRequest* rowOf(const Item& item) const;
     // Of a row; null: an API that the table does not have, which is to be answered.
     std::vector<ExpectedOutcome> possibleFor(const MinimalRequest* row) const;

@@ -26,11 +26,11 @@ Result<std::optional<std::string>> changeByBody(const SchemaRegistry& registry, 
                                                 const Limits& limits) {
     const auto layout = registry.request(apiKey, version, choice);
     if (!layout) {
-        return tl::unexpected(layout.error());
+        return std::unexpected(layout.error());
     }
     const auto draft = bodyFromJson((*layout)->spec, json, limits);
     if (!draft) {
-        return tl::unexpected(draft.error());
+        return std::unexpected(draft.error());
     }
     return changesOf(registry, apiKey, version, NodeRef::root(encodeMessage(*layout, draft->draft)));
 }

@@ -62,7 +62,7 @@ void PlannedJob::connectionFailed(const Endpoint& broker, const Error& error) {
     const bool hasWorked = identity->wasReached(broker);
     const bool mayRecover = error.id == MessageId::BrokerMismatch && hasWorked && !identity->isBootstrap(broker);
     if (isMismatch(error) ? !mayRecover : !hasWorked && identity->isEveryBrokerUnusable()) {
-        finish(tl::unexpected(error));
+        finish(std::unexpected(error));
     } else if (!hasWorked && !std::exchange(m_hasTriedAllBrokers, true)) {
         // The others show whether this broker is down, or the advertised addresses are of no use from here.
         for (const BrokerInfo& other : identity->brokers()) {

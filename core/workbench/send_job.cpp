@@ -278,12 +278,12 @@ Result<void> SendJob::encode(const BrokerVersions* versions) {
     const auto composed = m_compose ? m_compose(versions, m_request) : Result<void>();
     const auto version = composed.and_then([&] { return chooseVersion(versions); });
     if (!version) {
-        return tl::unexpected(version.error());
+        return std::unexpected(version.error());
     }
     const std::int16_t layoutVersion = layoutVersionOf(*version);
     const auto layout = m_session.registry().request(m_request.apiKey, layoutVersion, m_session.settings().schemas);
     if (!layout) {
-        return tl::unexpected(layout.error());
+        return std::unexpected(layout.error());
     }
     Result<DraftWithRemarks> body = makeBody(**layout, versions);
     if (auto valid = body.and_then([](const auto& made) { return refuseUnwritableNulls(made.draft.root); }); !valid) {
@@ -305,7 +305,7 @@ Result<void> SendJob::encode(const BrokerVersions* versions) {
         {m_request.apiKey, layoutVersion, m_session.settings().clientId, header, &body->draft, m_version},
         m_session.settings().schemas);
     if (!frame) {
-        return tl::unexpected(frame.error());
+        return std::unexpected(frame.error());
     }
     m_frame = std::move(*frame);
     m_tree = decodeRequestFrame(m_session.registry(), m_frame.bytes, m_session.settings().schemas,
@@ -556,7 +556,7 @@ void SendJob::decodeAndFinish(SendResult sent) {
 }
 
 void SendJob::fail(const Error& error) {
-    finish(tl::unexpected(error));
+    finish(std::unexpected(error));
 }
 
 void SendJob::release(const Result<SendResult>& /*result*/) {

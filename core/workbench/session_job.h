@@ -26,7 +26,7 @@ protected:
     bool begin() {
         m_session.start(this->shared_from_this());
         if (m_session.pool() == nullptr) {
-            finish(tl::unexpected(notConnected()));
+            finish(std::unexpected(notConnected()));
         }
         return !isOver();
     }
@@ -44,7 +44,7 @@ protected:
     // For findHome() and findCluster(), whose error ends the job.
     WorkbenchSession::Found whenFound(std::function<void(const Endpoint& home)> proceed) {
         return whileRunning([this, proceed = std::move(proceed)](const Result<Endpoint>& home) {
-            home ? proceed(*home) : finish(tl::unexpected(home.error()));
+            home ? proceed(*home) : finish(std::unexpected(home.error()));
         });
     }
 

@@ -213,12 +213,12 @@ std::shared_ptr<Job> WorkbenchSession::lookUp(const Found& found, MetadataNeed n
             return;
         }
         if (!flow->outcome()) {
-            job->finish(tl::unexpected(flow->outcome().error().error));
+            job->finish(std::unexpected(flow->outcome().error().error));
             return;
         }
         const ClusterSnapshot& cluster = flow->outcome()->snapshot;
         if (const auto& identity = m_settings.identity; identity && !identity->learn(cluster, cluster.answeredBy)) {
-            job->finish(tl::unexpected(identity->clusterMismatch(cluster.answeredBy, cluster.clusterId)));
+            job->finish(std::unexpected(identity->clusterMismatch(cluster.answeredBy, cluster.clusterId)));
             return;
         }
         adopt({std::make_shared<const ClusterSnapshot>(cluster), flow->outcome()->versions, flow->outcome()->unusable});
@@ -246,7 +246,7 @@ void WorkbenchSession::findHome(const Found& found) {
 
 void WorkbenchSession::tryAddress(std::size_t index, std::vector<AddressFailure> failures, const Found& found) {
     if (index == m_settings.bootstrap.size()) {
-        found(tl::unexpected(bootstrapFailure(failures).error));
+        found(std::unexpected(bootstrapFailure(failures).error));
         return;
     }
     m_pool->prepare(m_settings.bootstrap[index],
@@ -273,13 +273,13 @@ void WorkbenchSession::reachCluster(const ClusterSettings& settings, const Promi
     const auto versions = std::make_shared<std::shared_ptr<const BrokerVersions>>();
     const auto job = std::make_shared<LookUpJob>(*this, [this, promise, versions](const Result<Endpoint>& home) {
         fulfil<Result<ClusterView>>(promise, home ? Result<ClusterView>(ClusterView{nullptr, *versions, m_unusable})
-                                                  : tl::unexpected(home.error()));
+                                                  : std::unexpected(home.error()));
     });
     job->run();
     findHome(job->whenFound([this, job, versions](const Endpoint& home) {
         m_pool->prepare(home, [job, versions, home](const PreparedResult& result) {
             *versions = result.value_or(nullptr);
-            job->finish(result ? Result<Endpoint>(home) : tl::unexpected(result.error().error));
+            job->finish(result ? Result<Endpoint>(home) : std::unexpected(result.error().error));
         });
     }));
     cancelWithFuture(QFuture<void>(promise->future()), job);
@@ -287,7 +287,7 @@ void WorkbenchSession::reachCluster(const ClusterSettings& settings, const Promi
 
 void WorkbenchSession::refresh(const Promise<Result<ClusterView>>& promise) {
     if (m_pool == nullptr) {
-        fulfil<Result<ClusterView>>(promise, tl::unexpected(notConnected()));
+        fulfil<Result<ClusterView>>(promise, std::unexpected(notConnected()));
         return;
     }
     const auto found = [this, promise](const Result<Endpoint>& home) {
@@ -295,7 +295,7 @@ void WorkbenchSession::refresh(const Promise<Result<ClusterView>>& promise) {
             if (!m_isDropping) {
                 Q_EMIT stateChanged(ClusterState::Failed, QString::fromStdString(home.error().text()));
             }
-            fulfil<Result<ClusterView>>(promise, tl::unexpected(home.error()));
+            fulfil<Result<ClusterView>>(promise, std::unexpected(home.error()));
             return;
         }
         Q_EMIT stateChanged(ClusterState::Connected,
@@ -317,7 +317,7 @@ void WorkbenchSession::refreshIfReconnected(const Promise<Result<ClusterView>>& 
     m_pool->prepare(*m_home, [this, promise](const PreparedResult& result) {
         if (!result) {
             Q_EMIT stateChanged(ClusterState::Failed, QString::fromStdString(result.error().text()));
-            fulfil<Result<ClusterView>>(promise, tl::unexpected(result.error().error));
+            fulfil<Result<ClusterView>>(promise, std::unexpected(result.error().error));
         } else if (*result == m_versionsAtFailure) {
             fulfil<Result<ClusterView>>(promise, m_view);
         } else {
@@ -362,7 +362,7 @@ void WorkbenchSession::send(const std::shared_ptr<std::vector<SendRequest>>& req
 
 void WorkbenchSession::findTarget(SendRequest request, const Promise<Result<FoundTarget>>& promise) {
     const auto job = std::make_shared<SendJob>(*this, std::move(request), [promise](Result<SendResult> result) {
-        promise->addResult(result.map([](const SendResult& found) {
+        promise->addResult(result.transform([](const SendResult& found) {
             return FoundTarget{found.broker, found.routing};
         }));
         promise->finish();
@@ -377,7 +377,7 @@ void WorkbenchSession::check(const CheckOptions& options, const Promise<Result<C
     };
     const auto done = [promise](const Result<std::monostate>& result) {
         if (!result) {
-            promise->addResult(Result<CheckOutcome>(tl::unexpected(result.error())));
+            promise->addResult(Result<CheckOutcome>(std::unexpected(result.error())));
         }
         promise->finish();
     };

@@ -2,7 +2,6 @@
 if(BROKERSCOPE_SANITIZE)
   return()
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
 # Rules that hold for the sources wherever they are built: include directions, links, sizes, form, the file map, forbidden habits.

@@ -97,11 +97,11 @@ ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupW
             "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
             "groupFindings", "applyTimelineRules", "relateEpisodes"]
 # Every folder may use these.
-EVERYWHERE = ["fmt", "tl"]
+EVERYWHERE = ["fmt"]
 
 # First part of an <include> -> library name as above, beside the class headers of Qt (qt_headers.py).
 LIBRARY_OF = {
-    "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "tl": "tl", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain", "yaml.h": "yaml",
+    "nlohmann": "nlohmann", "archive.h": "archive", "archive_entry.h": "archive", "fmt": "fmt", "CLI": "CLI", "openssl": "openssl", "qt6keychain": "keychain", "yaml.h": "yaml",
     "QtCore": "QtCore", "QtGui": "QtGui", "QtWidgets": "QtWidgets", "QtNetwork": "QtNetwork",
     "zstd.h": "zstd", "lz4frame.h": "lz4", "snappy.h": "snappy", "snappy-sinksource.h": "snappy", "zlib.h": "zlib", "xxhash.h": "xxhash",
     "utf8proc.h": "utf8proc", "utf8.h": "utfcpp", "google": "protobuf",
@@ -110,7 +110,7 @@ LIBRARY_OF = {
 
 # CMake target -> libraries as above.
 LIBRARY_OF_TARGET = {
-    "fmt::fmt": ["fmt"], "tl::expected": ["tl"], "nlohmann_json::nlohmann_json": ["nlohmann"], "brokerscope::archive": ["archive"],
+    "fmt::fmt": ["fmt"], "nlohmann_json::nlohmann_json": ["nlohmann"], "brokerscope::archive": ["archive"],
     "brokerscope::zstd": ["zstd"], "brokerscope::snappy": ["snappy"], "ZLIB::ZLIB": ["zlib"], "brokerscope::lz4": ["lz4"],
     "brokerscope::protobuf": ["protobuf"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
     "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
@@ -124,7 +124,7 @@ OWN_TARGETS = {"Threads::Threads", "${CMAKE_DL_LIBS}", "crypt32", "ws2_32", "bro
 # The standard library, and what the systems offer for files and terminals. What is in no table is refused.
 STANDARD = set("""
 algorithm array atomic barrier bit bitset cassert cctype cerrno cfloat charconv chrono climits clocale cmath compare complex concepts
-condition_variable csignal cstdarg cstddef cstdint cstdio cstdlib cstring ctime deque exception filesystem forward_list fstream
+condition_variable csignal cstdarg cstddef cstdint cstdio cstdlib cstring ctime deque exception expected filesystem forward_list fstream
 functional future initializer_list iomanip ios iosfwd iostream istream iterator latch limits list locale map memory
 memory_resource mutex new numbers numeric optional ostream queue random ranges ratio regex semaphore set shared_mutex
 source_location span sstream stack stdexcept streambuf string string_view system_error thread tuple type_traits typeindex

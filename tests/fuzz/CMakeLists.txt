@@ -7,7 +7,7 @@ block()
   check_cxx_source_compiles([[extern "C" int LLVMFuzzerTestOneInput() { return 0; }]] BROKERSCOPE_HAS_LIBFUZZER)
 endblock()
 if(NOT BROKERSCOPE_HAS_LIBFUZZER)
-  message(FATAL_ERROR "The fuzz programs need clang 16 or newer with libFuzzer, but the compiler is ${CMAKE_CXX_COMPILER}. "
+  message(FATAL_ERROR "The fuzz programs need clang 22 or newer with libFuzzer, but the compiler is ${CMAKE_CXX_COMPILER}. "
                       "Run scripts/install.sh test, and remove this build folder.")
 endif()
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)

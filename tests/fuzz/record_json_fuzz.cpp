@@ -44,8 +44,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             std::abort();
         }
     }
-    const auto accepted =
-        recordLineFromJson(text, RecordJsonForm::Fetched).map([](RecordLine line) { return std::move(line.record); });
+    const auto accepted = recordLineFromJson(text, RecordJsonForm::Fetched).transform([](RecordLine line) {
+        return std::move(line.record);
+    });
     const NewRecord record = accepted.value_or(NewRecord{ByteBuffer(data, data + size), {}, {{"h", {}}}, 0});
     const ByteBuffer batch = batchOfRecords({&record, 1});
     BatchEntry entry;

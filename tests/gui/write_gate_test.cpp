@@ -67,7 +67,10 @@ TEST_F(OneGate, ATopicThatWasCreatedAgainGetsItsNewIdAndTheBytesKeepIt) {
     const auto view = elsewhere.connectToCluster(m_window.workbench().settings());
     ASSERT_TRUE(waitUntil([&] { return view.isFinished(); }));
     const auto sendElsewhere = [&](std::int16_t apiKey, const char* json) {
-        const auto sent = elsewhere.send({.apiKey = apiKey, .body = JsonBody{json}});
+        SendRequest request;
+        request.apiKey = apiKey;
+        request.body = JsonBody{json};
+        const auto sent = elsewhere.send(std::move(request));
         return waitUntil([&] { return sent.isFinished(); }) && sent.result().value().exchange->errors.isEmpty();
     };
     const auto createAgain = [&] {

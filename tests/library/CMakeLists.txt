@@ -2,7 +2,6 @@
 if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
   return()
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${PROJECT_BINARY_DIR} NAME)
 set(environment BSCOPE=$<TARGET_FILE:bscope> BUILD_DIR=${PROJECT_BINARY_DIR} CMAKE=${CMAKE_COMMAND} CC=${CMAKE_C_COMPILER}
   CXX=${CMAKE_CXX_COMPILER} PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support:${PROJECT_SOURCE_DIR}/tests/faults)

@@ -96,7 +96,7 @@ class Installed(UsersProject):
         source = self.folder / "finder"
         source.mkdir(exist_ok=True)
         (source / "CMakeLists.txt").write_text(f"""
-            cmake_minimum_required(VERSION 3.25)
+            cmake_minimum_required(VERSION 4.4)
             project(finder CXX)
             find_package(Brokerscope {arguments})
             find_package(Brokerscope {arguments})

@@ -8,7 +8,7 @@ namespace brokerscope {
 inline Result<std::vector<RecordingEntry>> listRecording(std::shared_ptr<const ByteSource> source) {
     auto reader = RecordingReader::open(SchemaRegistry::embedded(), std::move(source));
     if (!reader) {
-        return tl::unexpected(reader.error());
+        return std::unexpected(reader.error());
     }
     std::vector<RecordingEntry> entries;
     while (reader->next()) {

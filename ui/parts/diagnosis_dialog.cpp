@@ -68,7 +68,7 @@ DiagnosisDialog::DiagnosisDialog(Result<ClusterSettings> settings, QWidget* pare
 }
 
 void diagnoseAddress(QWidget* parent, const QString& address) {
-    auto settings = parseBootstrapServers(address.toStdString()).map([](std::vector<Endpoint> servers) {
+    auto settings = parseBootstrapServers(address.toStdString()).transform([](std::vector<Endpoint> servers) {
         ClusterSettings plain;
         plain.bootstrap = std::move(servers);
         return plain;

@@ -41,7 +41,7 @@ std::optional<Result<Identification>> readMessageFile(const ReadingContext& cont
     const auto size = sizeInErrorText(asText(*content));
     auto readings = size ? NotationReadings{*size} : readNotationOrBinary(asText(*content), context.limits());
     if (!readings) {
-        return tl::unexpected<Error>(readings.error());
+        return std::unexpected<Error>(readings.error());
     }
     Identification found =
         identify({context.registry(), {}, context.limits()}, std::move(*readings), context.payloads());

@@ -106,7 +106,7 @@ void dropUnresolvedTopicIds(DraftStruct& structure) {
 Result<ValueDraft> startingDraft(const ExampleSource& source, const SchemaRegistry& registry, int apiKey, int version) {
     const auto layout = registry.request(apiKey, version);
     if (!layout) {
-        return tl::unexpected(layout.error());
+        return std::unexpected(layout.error());
     }
     const bool onController = source.snapshot != nullptr && source.snapshot->fromController;
     const MinimalRequest* example = MinimalRequests::embedded().findExample(apiKey, version, onController);
@@ -135,7 +135,7 @@ Result<DraftPair> draftsOfFrame(const SchemaRegistry& registry, const std::share
     const MessageLayout& body = *layouts.back();
     const auto known = registry.request(body.spec->apiKey.value_or(-1), body.version);
     if (!known) {
-        return tl::unexpected(known.error());
+        return std::unexpected(known.error());
     }
     const auto again = encodeFrame(layouts[layouts.size() - 2], draft->header, layouts.back(), draft->body);
     if (*again->bytes != *frame->bytes) {

@@ -39,7 +39,7 @@ Result<QString> PictureSamples::writeSegment(const SchemaRegistry& registry, con
             }
         }
     }
-    return tl::unexpected<Error>(Error{MessageId::Other, {"no records were fetched"}, std::nullopt, {}});
+    return std::unexpected<Error>(Error{MessageId::Other, {"no records were fetched"}, std::nullopt, {}});
 }
 
 Result<QString> PictureSamples::writeSet(const OpenDocument& answer, const NodeRef& set, std::int64_t firstOffset) {
@@ -49,7 +49,7 @@ Result<QString> PictureSamples::writeSet(const OpenDocument& answer, const NodeR
     const auto size = static_cast<qint64>(bytes.size());
     if (!QDir().mkpath(folder) || !file.open(QIODevice::WriteOnly) ||
         file.write(reinterpret_cast<const char*>(bytes.data()), size) != size) {
-        return tl::unexpected<Error>(unwritable(file.fileName()));
+        return std::unexpected<Error>(unwritable(file.fileName()));
     }
     return folder;
 }
@@ -58,13 +58,13 @@ Result<QString> PictureSamples::writeRecording(const SchemaRegistry& registry, c
     const QString path = m_folder.filePath(QStringLiteral("run.bsrec"));
     auto writer = RecordingWriter::open(path.toStdString(), registry, {});
     if (!writer) {
-        return tl::unexpected<Error>(writer.error());
+        return std::unexpected<Error>(writer.error());
     }
     for (const auto& exchange : store.since(ExchangeId::None)) {
         (*writer)->record(exchange);
     }
     const RecordingStatus status = (*writer)->close();
-    return status.error ? Result<QString>(tl::unexpected<Error>(*status.error)) : Result<QString>(path);
+    return status.error ? Result<QString>(std::unexpected<Error>(*status.error)) : Result<QString>(path);
 }
 
 }  // namespace brokerscope

@@ -80,7 +80,7 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
     if (window == nullptr || window->settings().profile.schemas != profile.schemas) {
         auto registry = registryOf(profile);
         if (!registry) {
-            return tl::unexpected(registry.error());
+            return std::unexpected(registry.error());
         }
         if (window != nullptr) {
             retire(*window);
@@ -110,7 +110,7 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
 }
 
 Result<MainWindow*> WindowSet::open(const Profile& profile) {
-    return openUnconnected(profile).map([this, &profile](MainWindow* window) {
+    return openUnconnected(profile).transform([this, &profile](MainWindow* window) {
         if (!profile.name.isEmpty()) {
             connectProfile(*window, profile);
         }
@@ -157,7 +157,7 @@ void WindowSet::completeProfile(MainWindow& window, const Profile& profile,
 }
 
 Result<QList<Profile>> WindowSet::profilesWithLocks() const {
-    return loadProfiles(m_profilesFile).map([this](QList<Profile> profiles) {
+    return loadProfiles(m_profilesFile).transform([this](QList<Profile> profiles) {
         for (Profile& profile : profiles) {
             const MainWindow* own = windowOf(profile);
             profile.readOnly = profile.readOnly || (own != nullptr && own->session().isReadOnly());
@@ -240,7 +240,7 @@ void WindowSet::offerProfiles(MainWindow& window) {
 
 Result<MainWindow*> WindowSet::show(const Profile& profile, MainWindow& from) {
     remember(from);
-    return open(profile).map([&from](MainWindow* window) {
+    return open(profile).transform([&from](MainWindow* window) {
         // A new window has the stored geometry, and would seem to have replaced the tabs of the one below it.
         if (window != &from && !window->isVisible() && !from.isUnused()) {
             window->setWindowState(Qt::WindowNoState);

@@ -71,17 +71,17 @@ struct CaptureCommandOptions {
 Result<CapturePrinting> readPrinting(const CommandContext& context, const CaptureCommandOptions& options) {
     const auto format = context.format({"text", "json"});
     if (!format) {
-        return tl::unexpected<Error>(format.error());
+        return std::unexpected<Error>(format.error());
     }
     auto filter = Filter::parse(options.filter, exchangeVocabulary(context.registry()));
     if (!filter) {
-        return tl::unexpected<Error>(filter.error());
+        return std::unexpected<Error>(filter.error());
     }
     std::optional<CapturedFields> fields;
     if (options.fields) {
         auto parsed = CapturedFields::parse(*options.fields, context.registry());
         if (!parsed) {
-            return tl::unexpected<Error>(parsed.error());
+            return std::unexpected<Error>(parsed.error());
         }
         fields = std::move(*parsed);
     }
@@ -96,7 +96,7 @@ CapturePieces::Next pipeChunks(const CommandContext& context, const std::string&
         if (pipe == nullptr) {
             auto opened = PieceReader::open(path, context.streams.in);
             if (!opened) {
-                return tl::unexpected(std::move(opened.error()));
+                return std::unexpected(std::move(opened.error()));
             }
             pipe = std::make_shared<PieceReader>(std::move(*opened));
         }
@@ -126,7 +126,7 @@ Result<void> addPipe(const CommandContext& context, std::string& path, bool isFi
         const auto pipe = std::make_shared<PieceReader>(std::move(opened));
         const ByteView first = pipe->next();
         if (isRecording(first) || wrappingOf(first) != Wrapping::None || mayBeProtocolLog(first)) {
-            return copies.copy(path, *pipe, first).map([&path](std::string copy) { path = std::move(copy); });
+            return copies.copy(path, *pipe, first).transform([&path](std::string copy) { path = std::move(copy); });
         }
         options.pipes[pipeName(path)] = pipeChunks(context, path, pipe, first);
         path = pipeName(path);
@@ -141,7 +141,7 @@ Result<std::unique_ptr<CaptureFiles>> openFiles(const CommandContext& context, c
     reading.follow = options.follow;
     const auto logs = logOptionsForZone(options.logZone);
     if (!logs) {
-        return tl::unexpected(logs.error());
+        return std::unexpected(logs.error());
     }
     reading.logZone = logs->zone;
     reading.logZoneName = logs->zoneName;
@@ -149,7 +149,7 @@ Result<std::unique_ptr<CaptureFiles>> openFiles(const CommandContext& context, c
     for (std::string& path : paths) {
         auto added = isPipePath(path) ? addPipe(context, path, &path == paths.data(), copies, reading) : Result<void>();
         if (!added) {
-            return tl::unexpected(std::move(added.error()));
+            return std::unexpected(std::move(added.error()));
         }
     }
     return CaptureFiles::open(context.registry(), paths, std::move(reading));

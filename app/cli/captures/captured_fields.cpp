@@ -231,12 +231,12 @@ Result<void> CapturedFields::add(const std::string& name, const SchemaRegistry& 
     }
     auto path = FilterPath::parse(name);
     if (!path) {
-        return tl::unexpected<Error>(path.error());
+        return std::unexpected<Error>(path.error());
     }
     field.steps = path->steps;
     if (path->scope != PathScope::Message) {
         if (fieldNamed(registry, path->scope, path->schemaPath()) == nullptr) {
-            return tl::unexpected(unknownField(name, nearbyPaths(registry, *path)));
+            return std::unexpected(unknownField(name, nearbyPaths(registry, *path)));
         }
         field.path = m_paths.size();
         m_paths.push_back(std::move(*path));
@@ -251,7 +251,7 @@ Result<void> CapturedFields::add(const std::string& name, const SchemaRegistry& 
         field.column = vocabulary.columnIndex(name);
     }
     if (!field.key && !field.column) {
-        return tl::unexpected(unknownField(name, knownNames(vocabulary)));
+        return std::unexpected(unknownField(name, knownNames(vocabulary)));
     }
     m_fields.push_back(std::move(field));
     return {};
@@ -267,7 +267,7 @@ Result<CapturedFields> CapturedFields::parse(std::string_view names, const Schem
             if (error.where) {
                 error.where->offset += at;
             }
-            return tl::unexpected(std::move(error));
+            return std::unexpected(std::move(error));
         }
         at = comma + 1;
     }

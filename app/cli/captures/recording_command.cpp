@@ -75,7 +75,7 @@ Result<std::shared_ptr<const ByteSource>> openRecording(const CommandContext& co
         return openInput(paths.front(), context.limits);
     });
     if (!file) {
-        return tl::unexpected<Error>(file.error());
+        return std::unexpected<Error>(file.error());
     }
     const auto first = (*file)->bytes(0, kRecordingMagic.size());
     if (first && !isRecording(*first)) {

@@ -43,7 +43,7 @@ Result<std::vector<CaptureDiagnostic>> exportTexts(const CommandContext& context
             }
         });
     if (failed || !selection) {
-        return tl::unexpected<Error>(failed ? *failed : selection.error());
+        return std::unexpected<Error>(failed ? *failed : selection.error());
     }
     return selection->diagnostics();
 }
@@ -53,11 +53,11 @@ Result<std::vector<CaptureDiagnostic>> exportPackets(const CommandContext& conte
                                                      RecordingSelection::Options options, OutputFile& output) {
     const auto selection = RecordingSelection::read(context.registry(), std::move(file), std::move(options));
     if (!selection) {
-        return tl::unexpected<Error>(selection.error());
+        return std::unexpected<Error>(selection.error());
     }
     const auto done = exportPcapng(*selection, [&output](ByteView bytes) { return output.write(bytes); });
     if (!done) {
-        return tl::unexpected<Error>(done.error());
+        return std::unexpected<Error>(done.error());
     }
     if (done->leftOutAnswers > 0) {
         context.remark("bscope: " + counted(done->leftOutAnswers, "partial response", "partial responses") +

@@ -99,7 +99,7 @@ void appendFileJson(std::string& out, const LogFolder& folder, const ListedFile&
 Result<void> SegmentListing::list(const std::string& path) {
     const auto folder = readLogFolder(path, m_context.limits);
     if (!folder) {
-        return tl::unexpected<Error>(folder.error());
+        return std::unexpected<Error>(folder.error());
     }
     const auto isPartition = [this](const std::string& below) {
         const auto partition = readLogFolder(below, m_context.limits);
@@ -170,11 +170,11 @@ void SegmentListing::listFolder(const LogFolder& folder, std::string& out) {
 Result<FileSummary> SegmentListing::summarize(const ListedFile& file) const {
     const auto source = openInput(file.path, m_context.limits);
     if (!source) {
-        return tl::unexpected<Error>(source.error());
+        return std::unexpected<Error>(source.error());
     }
     const auto recognized = recognizeFile(file.name, **source, m_context.limits);
     if (!recognized) {
-        return tl::unexpected<Error>(recognized.error());
+        return std::unexpected<Error>(recognized.error());
     }
     const auto log = LogCheck::isFor(recognized->kind)
                          ? openInput(logBeside(file.path), m_context.limits).value_or(nullptr)

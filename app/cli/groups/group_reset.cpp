@@ -44,7 +44,7 @@ Result<OffsetReset> parseReset(const std::string& group, const ResetArguments& a
     }
     const std::string& to = arguments.to;
     if (const auto checked = checkTimeUnit(to.empty() ? "--as-of" : "--to", to + arguments.asOf); !checked) {
-        return tl::unexpected(checked.error());
+        return std::unexpected(checked.error());
     }
     const bool isShift = to.starts_with('+') || to.starts_with('-');
     FetchOptions position;

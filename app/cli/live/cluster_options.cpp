@@ -35,7 +35,7 @@ Result<ClientConfig> givenProperties(const ConnectionOptions& options, ConfigAns
                 ? securityError(MessageId::BadConfig, "-X is missing \"=\" after the key", "Use -X KEY=VALUE.")
                 : given.set(property.substr(0, equals), property.substr(equals + 1), "-X");
         if (!set) {
-            return tl::unexpected(set.error());
+            return std::unexpected(set.error());
         }
         answers[property.substr(0, equals)] = property.substr(equals + 1);
     }
@@ -123,7 +123,7 @@ Result<void> applyProfile(CommandContext& context) {
     ConnectionOptions& options = context.connection;
     auto profile = options.profile ? loadProfile(profilesPath(), QString::fromStdString(*options.profile)) : Profile();
     if (!profile) {
-        return tl::unexpected(profile.error());
+        return std::unexpected(profile.error());
     }
     for (const Diagnostic& warning : profile->warnings()) {
         context.remark("warning: " + warning.text());
@@ -135,7 +135,7 @@ Result<void> applyProfile(CommandContext& context) {
     if (const auto proxy = options.socks5.empty() ? profileSocks5(context, *profile) : options.socks5) {
         options.socks5 = *proxy;
     } else {
-        context.clientConfig = tl::unexpected(proxy.error());
+        context.clientConfig = std::unexpected(proxy.error());
     }
     if (context.clientConfig) {
         for (const char* key : {"bootstrap.servers", "schema.registry.url"}) {
@@ -214,21 +214,21 @@ Result<ClusterSettings> readSettings(const CommandContext& context, const std::s
     }
     const auto timeout = parseDuration("--timeout", options.timeout);
     if (!timeout) {
-        return tl::unexpected<Error>(timeout.error());
+        return std::unexpected<Error>(timeout.error());
     }
     settings.timeout = *timeout;
     settings.clientId = options.clientId.value_or("bscope");
     for (const std::string& resolve : options.resolve) {
         const auto mapping = parseAddressMapping("--resolve", resolve);
         if (!mapping) {
-            return tl::unexpected(mapping.error());
+            return std::unexpected(mapping.error());
         }
         settings.resolve[mapping->first] = mapping->second;
     }
     if (!options.socks5.empty()) {
         const auto proxy = Socks5Proxy::parse("--socks5", options.socks5);
         if (!proxy) {
-            return tl::unexpected(proxy.error());
+            return std::unexpected(proxy.error());
         }
         settings.socks5 = *proxy;
     }
@@ -242,7 +242,7 @@ Result<ClusterSettings> readSettings(const CommandContext& context, const std::s
 
 Result<void> checkConnectionOptions(const CommandContext& context) {
     const auto settings = readSettings(context, context.connection.bootstrap);
-    return settings ? Result<void>() : tl::unexpected<Error>(settings.error());
+    return settings ? Result<void>() : std::unexpected<Error>(settings.error());
 }
 
 Result<ClusterSettings> clusterSettings(const CommandContext& context) {
@@ -250,7 +250,7 @@ Result<ClusterSettings> clusterSettings(const CommandContext& context) {
     const auto security = context.clientConfig.and_then(
         [&](const ClientConfig& config) { return connectionSecurity(config, address, context.connection.keyLog); });
     if (!security) {
-        return tl::unexpected(security.error());
+        return std::unexpected(security.error());
     }
     if (address.empty()) {
         return failure(MessageId::Other,

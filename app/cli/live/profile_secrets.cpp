@@ -54,7 +54,7 @@ Result<std::string> profileSocks5(const CommandContext& context, const Profile& 
     if (at == std::string::npos || !profile.secrets.contains(kSocks5PasswordKey)) {
         return proxy;
     }
-    return secretOf(context, profile, kSocks5PasswordKey).map([&](const std::string& password) {
+    return secretOf(context, profile, kSocks5PasswordKey).transform([&](const std::string& password) {
         return proxy.substr(0, at) + ':' + password + proxy.substr(at);
     });
 }

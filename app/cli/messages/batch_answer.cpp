@@ -16,7 +16,7 @@
 namespace brokerscope {
 namespace {
 
-tl::unexpected<Error> missing(const std::string& key, const std::string& expected) {
+std::unexpected<Error> missing(const std::string& key, const std::string& expected) {
     return failure(MessageId::JsonWrongType, {key, expected, "nothing"});
 }
 
@@ -36,7 +36,7 @@ Result<Target> readTarget(const CommandContext& context, const BatchLine& line) 
     for (const Error* error : {name ? nullptr : &name.error(), version ? nullptr : &version.error(),
                                frame ? nullptr : &frame.error(), release ? nullptr : &release.error()}) {
         if (error != nullptr) {
-            return tl::unexpected<Error>(*error);
+            return std::unexpected<Error>(*error);
         }
     }
     Target target{{}, std::nullopt, *frame, context.choice()};
@@ -53,7 +53,7 @@ Result<Target> readTarget(const CommandContext& context, const BatchLine& line) 
     if (*name) {
         const auto resolved = definitionNamed(context.registry(), target.choice, **name);
         if (!resolved) {
-            return tl::unexpected<Error>(resolved.error());
+            return std::unexpected<Error>(resolved.error());
         }
         target.name = *resolved;
     }
@@ -63,24 +63,24 @@ Result<Target> readTarget(const CommandContext& context, const BatchLine& line) 
 Result<std::string> decodeLine(const CommandContext& context, const BatchLine& line, bool fields) {
     const auto target = readTarget(context, line);
     if (!target) {
-        return tl::unexpected<Error>(target.error());
+        return std::unexpected<Error>(target.error());
     }
     const auto hex = line.text("hex");
     if (!hex) {
-        return tl::unexpected<Error>(hex.error());
+        return std::unexpected<Error>(hex.error());
     }
     if (!*hex) {
         return missing("hex", "hexadecimal digits");
     }
     auto bytes = fromHex(**hex);
     if (!bytes) {
-        return tl::unexpected<Error>(bytes.error());
+        return std::unexpected<Error>(bytes.error());
     }
     const DecodeOrder order{target->name, target->version, target->frame};
     const auto tree = decodeOrder(context.registry(), target->choice, context.limits, order,
                                   std::make_shared<const ByteBuffer>(std::move(*bytes)));
     if (!tree) {
-        return tl::unexpected<Error>(tree.error());
+        return std::unexpected<Error>(tree.error());
     }
     const NestedOpener opener(context.registry(), target->choice, context.limits);
     // Scripts get what is on the wire: nothing is masked here.
@@ -91,14 +91,14 @@ Result<std::string> decodeLine(const CommandContext& context, const BatchLine& l
 Result<std::string> encodeLine(const CommandContext& context, const BatchLine& line) {
     const auto target = readTarget(context, line);
     if (!target) {
-        return tl::unexpected<Error>(target.error());
+        return std::unexpected<Error>(target.error());
     }
     if (target->name.empty() || !target->version) {
         return target->name.empty() ? missing("name", "a definition name") : missing("version", "an integer");
     }
     const auto size = line.number("size");
     if (!size) {
-        return tl::unexpected<Error>(size.error());
+        return std::unexpected<Error>(size.error());
     }
     EncodeOrder order;
     order.name = target->name;
@@ -117,7 +117,7 @@ Result<std::string> encodeLine(const CommandContext& context, const BatchLine& l
     }
     const auto encoded = encodeOrder(context.registry(), target->choice, context.limits, order);
     if (!encoded) {
-        return tl::unexpected<Error>(encoded.error());
+        return std::unexpected<Error>(encoded.error());
     }
     std::string out;
     {
@@ -140,11 +140,11 @@ Result<std::string> encodeLine(const CommandContext& context, const BatchLine& l
 Result<std::string> answerLine(const CommandContext& context, std::string_view text) {
     const auto line = BatchLine::parse(text);
     if (!line) {
-        return tl::unexpected<Error>(line.error());
+        return std::unexpected<Error>(line.error());
     }
     const auto op = line->text("op");
     if (!op) {
-        return tl::unexpected<Error>(op.error());
+        return std::unexpected<Error>(op.error());
     }
     const std::string name = op->value_or("");
     if (name == "decode" || name == "annotate") {

@@ -19,7 +19,7 @@ std::string unquoted(std::string_view text) {
     return Json::parse(text).get<std::string>();
 }
 
-tl::unexpected<Error> syntaxError(std::string_view line) {
+std::unexpected<Error> syntaxError(std::string_view line) {
     try {
         const Json ignored = Json::parse(line);
     } catch (const Json::parse_error& error) {
@@ -48,7 +48,7 @@ std::string kindOf(std::string_view raw) {
     }
 }
 
-tl::unexpected<Error> wrongType(std::string_view key, const char* expected, std::string_view raw) {
+std::unexpected<Error> wrongType(std::string_view key, const char* expected, std::string_view raw) {
     return failure(MessageId::JsonWrongType, {std::string(key), expected, kindOf(raw)});
 }
 

@@ -108,7 +108,7 @@ Attempt chooseAttempt(const CommandContext& context, const NotationReadings& rea
         const auto bytes = std::make_shared<const ByteBuffer>(reading.bytes);
         auto tree = isVersioned
                         ? decodeVersioned({context.registry(), context.choice(), context.limits}, order.name, bytes)
-                              .map([](const Candidate& one) { return one.tree; })
+                              .transform([](const Candidate& one) { return one.tree; })
                         : decodeOrder(context.registry(), context.choice(), context.limits, order, bytes);
         attempts.push_back({&reading, bytes, std::move(tree)});
     }

@@ -22,7 +22,7 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
     if (file.empty()) {
         const std::string text = fmt::format("{}", fmt::join(words, " "));
         if (const auto accepted = refuseConfigText(text); !accepted) {
-            return tl::unexpected(accepted.error());
+            return std::unexpected(accepted.error());
         }
         if (auto size = sizeInErrorText(text)) {
             return NotationReadings{std::move(*size)};
@@ -43,7 +43,7 @@ Result<NotationReadings> readDecodeInput(const CommandContext& context, std::spa
                 return failure(MessageId::FileUnreadable, {file, messageText(MessageId::FileIsCapture, {})});
             }
             if (const auto accepted = refuseConfigText(content); !accepted) {
-                return tl::unexpected(accepted.error());
+                return std::unexpected(accepted.error());
             }
             if (auto size = sizeInErrorText(content)) {
                 return NotationReadings{std::move(*size)};

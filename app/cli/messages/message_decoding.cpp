@@ -33,7 +33,7 @@ Result<std::shared_ptr<const ValueTree>> decodeFrame(const SchemaRegistry& regis
     }
     const auto spec = registry.spec(order.name, choice);
     if (!spec) {
-        return tl::unexpected<Error>(spec.error());
+        return std::unexpected<Error>(spec.error());
     }
     if ((*spec)->type == MessageType::Request) {
         return decodeRequestFrame(registry, std::move(bytes), choice, limits, {(*spec)->apiKey, order.version});
@@ -66,7 +66,7 @@ Result<std::shared_ptr<const ValueTree>> decodeOrder(const SchemaRegistry& regis
     }
     auto layout = registry.layout(order.name, *order.version, choice);
     if (!layout) {
-        return tl::unexpected<Error>(layout.error());
+        return std::unexpected<Error>(layout.error());
     }
     if (auto tree = (*layout)->spec->component == "records" ? decodeUncounted(order.name, bytes, limits) : nullptr) {
         return tree;

@@ -22,7 +22,7 @@ Result<Part> readPart(std::shared_ptr<const MessageLayout> layout, std::string_v
     }
     auto read = bodyFromJson(layout->spec, json, limits);
     if (!read) {
-        return tl::unexpected<Error>(read.error());
+        return std::unexpected<Error>(read.error());
     }
     std::move(read->diagnostics.begin(), read->diagnostics.end(), std::back_inserter(diagnostics));
     return Part{std::move(layout), std::move(read->draft)};
@@ -43,7 +43,7 @@ Result<Part> readHeader(const SchemaRegistry& registry, const SchemaChoice& choi
                         const MessageLayout& body, const EncodeOrder& order, std::vector<Diagnostic>& diagnostics) {
     const auto version = headerVersionOf(registry, choice, body);
     if (!version) {
-        return tl::unexpected<Error>(version.error());
+        return std::unexpected<Error>(version.error());
     }
     if (*version < 0) {
         return failure(MessageId::InvalidValue, {"frame", body.spec->name, "a request or a response"});
@@ -51,13 +51,13 @@ Result<Part> readHeader(const SchemaRegistry& registry, const SchemaChoice& choi
     const bool isRequest = body.spec->type == MessageType::Request;
     const auto layout = isRequest ? registry.requestHeader(*version) : registry.responseHeader(*version);
     if (!layout) {
-        return tl::unexpected<Error>(layout.error());
+        return std::unexpected<Error>(layout.error());
     }
     auto header = readPart(*layout, order.header, limits, diagnostics);
     if (!header) {
         Error error = header.error();
         error.path = error.path.empty() ? "header" : "header." + error.path;
-        return tl::unexpected<Error>(std::move(error));
+        return std::unexpected<Error>(std::move(error));
     }
     if (isRequest) {
         fillIn(header->draft.root, "requestApiKey", std::int64_t{*body.spec->apiKey});
@@ -88,12 +88,12 @@ Result<EncodedMessage> encodeOrder(const SchemaRegistry& registry, const SchemaC
                                    const EncodeOrder& order) {
     auto layout = registry.layout(order.name, order.version, choice);
     if (!layout) {
-        return tl::unexpected<Error>(layout.error());
+        return std::unexpected<Error>(layout.error());
     }
     EncodedMessage encoded;
     auto body = readPart(*layout, order.body, limits, encoded.diagnostics);
     if (!body) {
-        return tl::unexpected<Error>(body.error());
+        return std::unexpected<Error>(body.error());
     }
     if (!order.frame) {
         addProblems(encoded.diagnostics, *body, {});
@@ -102,7 +102,7 @@ Result<EncodedMessage> encodeOrder(const SchemaRegistry& registry, const SchemaC
     }
     auto header = readHeader(registry, choice, limits, *body->layout, order, encoded.diagnostics);
     if (!header) {
-        return tl::unexpected<Error>(header.error());
+        return std::unexpected<Error>(header.error());
     }
     addProblems(encoded.diagnostics, *header, "header");
     addProblems(encoded.diagnostics, *body, {});

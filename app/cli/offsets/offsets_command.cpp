@@ -149,15 +149,15 @@ Result<OffsetsPrinting> printingOf(const CommandContext& context, const OffsetsO
     const TopicRecordReader reader(context.registry(), context.choice());
     auto topic = decodedAs(reader, options, name);
     if (!topic) {
-        return tl::unexpected<Error>(topic.error());
+        return std::unexpected<Error>(topic.error());
     }
     auto types = typesOf(reader, *reader.topic(*topic), options.types);
     if (!types) {
-        return tl::unexpected<Error>(types.error());
+        return std::unexpected<Error>(types.error());
     }
     auto filter = parseRowFilter(options.filter, {&context.registry(), name, *topic, context.limits});
     if (!filter) {
-        return tl::unexpected<Error>(filter.error());
+        return std::unexpected<Error>(filter.error());
     }
     return OffsetsPrinting{name,
                            std::move(*topic),

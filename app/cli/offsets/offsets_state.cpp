@@ -33,7 +33,7 @@ Result<StateMoment> readStateMoment(std::string_view text) {
              "PARTITION:OFFSET, or @ followed by epoch milliseconds or a time such as 2026-11-30T12:00:00Z"});
     };
     if (const auto checked = checkTimeUnit("--at", text); !checked) {
-        return tl::unexpected(checked.error());
+        return std::unexpected(checked.error());
     }
     StateMoment moment;
     FetchOptions read;

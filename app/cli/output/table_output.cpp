@@ -37,7 +37,7 @@ int TableOutput::print(const SendResult& sent) {
     }
     const auto table = MessageTable::of(body, m_rowPath);
     if (!table) {
-        return m_context.fail(ofOption("--rows", table.error()).value());
+        return m_context.fail(ofOption("--rows", table.error()).error());
     }
     const auto topicName = [names = sent.exchange->topicNames](const Uuid& id) {
         return names != nullptr ? names->name(id).value_or("") : std::string();

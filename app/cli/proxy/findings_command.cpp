@@ -82,7 +82,7 @@ Result<FindingPeriod> parsePeriod(const FindingsOptions& options, const ZoneOffs
     const auto since = options.since.empty() ? always : parsePeriodBound("--since", options.since, zone);
     const auto until = options.until.empty() ? always : parsePeriodBound("--until", options.until, zone);
     if (!since || !until) {
-        return tl::unexpected(since ? until.error() : since.error());
+        return std::unexpected(since ? until.error() : since.error());
     }
     if (since->fromMs >= until->toMs) {
         return failure(MessageId::InvalidValue, {"--until", options.until, "after --since"});

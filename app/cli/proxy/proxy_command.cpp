@@ -68,7 +68,7 @@ Result<ProxySettings> readProxySettings(const CommandContext& context, const Pro
     auto upstream = clusterSettings(context);
     const auto listen = parseListenAddress(options.listen);
     if (!upstream || !listen) {
-        return upstream ? ofOption("--listen", listen.error()) : tl::unexpected(upstream.error());
+        return upstream ? ofOption("--listen", listen.error()) : std::unexpected(upstream.error());
     }
     ProxySettings settings{std::move(*upstream), *listen, options.advertise, options.allowsRemote,
                            options.passesSasl,   {}};
@@ -84,7 +84,7 @@ Result<ProxySettings> readProxySettings(const CommandContext& context, const Pro
                                       options.generatedCertificate);
         });
     }
-    return tls.map([&settings](std::shared_ptr<const TlsContext> made) {
+    return tls.transform([&settings](std::shared_ptr<const TlsContext> made) {
         settings.clientTls = std::move(made);
         return std::move(settings);
     });
@@ -92,9 +92,10 @@ Result<ProxySettings> readProxySettings(const CommandContext& context, const Pro
 
 Result<CapturePrinting> readProxyPrinting(const CommandContext& context, const ProxyCommandOptions& options) {
     return context.format({"text", "json"}).and_then([&](const std::string& format) {
-        return Filter::parse(options.filter, exchangeVocabulary(context.registry())).map([&format](Filter filter) {
-            return CapturePrinting{std::move(filter), std::nullopt, false, false, format == "json"};
-        });
+        return Filter::parse(options.filter, exchangeVocabulary(context.registry()))
+            .transform([&format](Filter filter) {
+                return CapturePrinting{std::move(filter), std::nullopt, false, false, format == "json"};
+            });
     });
 }
 

@@ -15,9 +15,8 @@ RuleSource::RuleSource(const CommandContext& context, std::string file, std::vec
     , m_isWatched(m_file != "-" && QFileInfo(QString::fromStdString(m_file)).isFile()) {}
 
 RuleSource::Content RuleSource::readFile() const {
-    return readInput(m_file, m_context.streams.in, messageInput(m_context.limits)).map_error([](const Error& error) {
-        return error.text();
-    });
+    return readInput(m_file, m_context.streams.in, messageInput(m_context.limits))
+        .transform_error([](const Error& error) { return error.text(); });
 }
 
 Result<std::vector<FaultRule>> RuleSource::read() {

@@ -18,7 +18,7 @@ public:
     const std::string& file() const { return m_file; }
 
 private:
-    using Content = tl::expected<std::string, std::string>;  // or why it cannot be read
+    using Content = std::expected<std::string, std::string>;  // or why it cannot be read
 
     Content readFile() const;
     Result<std::vector<FaultRule>> parse() const;

@@ -72,7 +72,7 @@ Result<CheckOptions> readOptions(const CommandContext& context, const CheckComma
     for (const std::string& name : options.apis) {
         const auto apiKey = chooseRequest(context, "API", name);
         if (!apiKey) {
-            return tl::unexpected<Error>(apiKey.error());
+            return std::unexpected<Error>(apiKey.error());
         }
         check.apis.push_back(*apiKey);
     }

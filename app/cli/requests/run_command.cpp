@@ -82,7 +82,7 @@ int prepareRun(const CommandContext& context, const RunOptions& options, Prepare
     }
     if (collection->isEmpty()) {
         return context.fail(
-            failure(MessageId::Other, {options.path + " contains no request files (NAME.request)"}).value());
+            failure(MessageId::Other, {options.path + " contains no request files (NAME.request)"}).error());
     }
     run.collection = std::make_shared<const Collection>(std::move(*collection));
     const auto settings = clusterSettings(context);

@@ -35,7 +35,7 @@ Result<std::string> withScramPassword(const CommandContext& context, const std::
         return draftFromJson(spec, body, context.limits);
     });
     if (!password || !read) {
-        return tl::unexpected(password ? read.error() : password.error());
+        return std::unexpected(password ? read.error() : password.error());
     }
     const DraftStruct& root = read->draft.root;
     const DraftArray* upsertions = arrayIn(root.fields[root.spec->find("upsertions")->index]);

@@ -90,7 +90,7 @@ Result<void> readWhat(const CommandContext& context, const SendOptions& options,
         }
         auto bytes = readBytesText(context, *options.raw);
         if (!bytes) {
-            return tl::unexpected<Error>(bytes.error());
+            return std::unexpected<Error>(bytes.error());
         }
         if (bytes->empty()) {
             return failure(MessageId::Other, {"--raw has no bytes to send"});
@@ -105,7 +105,7 @@ Result<void> readWhat(const CommandContext& context, const SendOptions& options,
     }
     const auto apiKey = chooseRequest(context, "NAME", options.name);
     if (!apiKey) {
-        return tl::unexpected<Error>(apiKey.error());
+        return std::unexpected<Error>(apiKey.error());
     }
     plan.apiKey = *apiKey;
     return {};
@@ -120,7 +120,7 @@ Result<void> readPace(const SendOptions& options, SendPlan& plan) {
             MessageId::Other,
             {"--pieces uses a dedicated connection per request: specify a single frame and omit --pipeline"});
     }
-    return WritePace::parse(options.pieces, "--pieces").map([&plan](const WritePace& pace) { plan.pace = pace; });
+    return WritePace::parse(options.pieces, "--pieces").transform([&plan](const WritePace& pace) { plan.pace = pace; });
 }
 
 Result<void> readSendBody(const CommandContext& context, const SendOptions& options, SendPlan& plan) {
@@ -139,19 +139,19 @@ Result<void> readSendBody(const CommandContext& context, const SendOptions& opti
     if (body && hasPassword) {
         body = withScramPassword(context, *body, options.passwordFile);
     }
-    return body.map([&plan](const std::string& json) { plan.body = json; });
+    return body.transform([&plan](const std::string& json) { plan.body = json; });
 }
 
 Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& options) {
     SendPlan plan;
     if (const auto read = readWhat(context, options, plan).and_then([&] { return readPace(options, plan); }); !read) {
-        return tl::unexpected<Error>(read.error());
+        return std::unexpected<Error>(read.error());
     }
     const ApiInfo* api = context.registry().api(plan.apiKey);
     plan.apiName = api != nullptr ? api->name : "API " + std::to_string(plan.apiKey);
     const auto format = options.isDryRun ? context.format({"text", "json"}) : context.format(kSendFormats);
     if (!format) {
-        return tl::unexpected<Error>(format.error());
+        return std::unexpected<Error>(format.error());
     }
     plan.json = *format == "json";
     if (*format == "table" || *format == "csv") {
@@ -176,7 +176,7 @@ Result<SendPlan> readPlan(const CommandContext& context, const SendOptions& opti
         return ofOption("--target", target.error());
     }
     plan.target = std::move(*target);
-    return readSendBody(context, options, plan).map([&plan] { return std::move(plan); });
+    return readSendBody(context, options, plan).transform([&plan] { return std::move(plan); });
 }
 
 // The versions of a plan, nothing standing for the highest stable common one. Empty: nothing is common.
@@ -406,7 +406,7 @@ Result<void> checkVersions(const CommandContext& context, const SendPlan& plan) 
     const bool isAsked = plan.versions.from && !plan.raw && !context.connection.noNegotiation;
     for (int version = plan.versions.from.value_or(0); isAsked && version <= *plan.versions.to; ++version) {
         if (const auto layout = context.registry().request(plan.apiKey, version, context.choice()); !layout) {
-            return tl::unexpected<Error>(layout.error());
+            return std::unexpected<Error>(layout.error());
         }
     }
     return {};

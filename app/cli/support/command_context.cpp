@@ -12,11 +12,11 @@
 
 namespace brokerscope {
 
-tl::unexpected<Error> ofOption(const std::string& option, Error error) {
+std::unexpected<Error> ofOption(const std::string& option, Error error) {
     if (!error.arguments.empty()) {
         error.arguments.front() = option;
     }
-    return tl::unexpected<Error>(std::move(error));
+    return std::unexpected<Error>(std::move(error));
 }
 
 namespace {
@@ -62,7 +62,7 @@ Result<void> CommandContext::prepare() {
     } else {
         auto loaded = SchemaRegistry::load(global.schemas, limits);
         if (!loaded) {
-            return tl::unexpected<Error>(loaded.error());
+            return std::unexpected<Error>(loaded.error());
         }
         m_loaded = *loaded;
         m_registry = m_loaded.get();

@@ -87,7 +87,7 @@ private:
 };
 
 // An error about a value (its first argument is the value's name), as one of the option that gave it.
-tl::unexpected<Error> ofOption(const std::string& option, Error error);
+std::unexpected<Error> ofOption(const std::string& option, Error error);
 
 // What the parser found is to be done; returns the exit status.
 using CommandAction = std::function<int()>;

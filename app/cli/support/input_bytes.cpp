@@ -18,12 +18,12 @@ Result<void> refuseConfigText(std::string_view text) {
 
 Result<ByteBuffer> readBytesText(const CommandContext& context, std::string_view text) {
     if (const auto accepted = refuseConfigText(text); !accepted) {
-        return tl::unexpected(accepted.error());
+        return std::unexpected(accepted.error());
     }
     auto digits = fromHex(text);
     auto readings = readNotation(text, context.limits);
     if (!readings) {
-        return digits ? digits : tl::unexpected(std::move(readings.error()));
+        return digits ? digits : std::unexpected(std::move(readings.error()));
     }
     const auto plain = std::ranges::find_if(*readings, [&](const auto& one) { return digits && one.bytes == *digits; });
     NotationReading& chosen = plain != readings->end() ? *plain : readings->front();

@@ -23,7 +23,7 @@ Result<std::string> PipeCopies::copy(const std::string& path, PieceReader& pipe,
     const std::string name = pipeName(path);
     const auto file = TemporaryFile::create();
     if (!file) {
-        return tl::unexpected(file.error());
+        return std::unexpected(file.error());
     }
     std::uint64_t size = 0;
     for (ByteView chunk = first; !chunk.empty(); chunk = pipe.next()) {
@@ -33,7 +33,7 @@ Result<std::string> PipeCopies::copy(const std::string& path, PieceReader& pipe,
                            {"archiveSize", std::to_string(size), std::to_string(m_context.limits.archiveSize)});
         }
         if (auto written = (*file)->append(chunk); !written) {
-            return tl::unexpected(std::move(written.error()));
+            return std::unexpected(std::move(written.error()));
         }
     }
     if (pipe.hasFailed()) {
@@ -48,9 +48,9 @@ Result<std::vector<std::string>> PipeCopies::replacePipes(std::vector<std::strin
             continue;
         }
         auto pipe = PieceReader::open(path, m_context.streams.in);
-        auto copied = pipe ? copy(path, *pipe, pipe->next()) : tl::unexpected(pipe.error());
+        auto copied = pipe ? copy(path, *pipe, pipe->next()) : std::unexpected(pipe.error());
         if (!copied) {
-            return tl::unexpected(std::move(copied.error()));
+            return std::unexpected(std::move(copied.error()));
         }
         path = std::move(*copied);
     }

@@ -76,14 +76,16 @@ Result<std::string> readMessageFile(const std::string& path, std::istream& in, c
         });
     }
     if (const auto info = inspectInput(path, limits); info && info->damage) {
-        return tl::unexpected(*info->damage);
+        return std::unexpected(*info->damage);
     }
     return openInput(path, limits).and_then([&limit](const auto& file) -> Result<std::string> {
         if (const std::uint64_t size = file->size().value_or(0); size > limit.bytes) {
             return failure(MessageId::LimitExceeded,
                            {std::string(limit.name), std::to_string(size), std::to_string(limit.bytes)});
         }
-        return file->bytes(0, limit.bytes).map([](const ByteBuffer& bytes) { return std::string(asText(bytes)); });
+        return file->bytes(0, limit.bytes).transform([](const ByteBuffer& bytes) {
+            return std::string(asText(bytes));
+        });
     });
 }
 

@@ -8,12 +8,12 @@ Result<std::shared_ptr<const MessageLayout>> chooseLayout(const CommandContext& 
                                                           std::optional<int> version) {
     const auto definition = definitionNamed(context.registry(), context.choice(), name);
     if (!definition) {
-        return tl::unexpected<Error>(definition.error());
+        return std::unexpected<Error>(definition.error());
     }
     if (!version) {
         const auto newest = newestStableVersion(context.registry(), *definition, context.choice());
         if (!newest) {
-            return tl::unexpected<Error>(newest.error());
+            return std::unexpected<Error>(newest.error());
         }
         version = *newest;
     }

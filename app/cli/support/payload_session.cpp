@@ -45,7 +45,7 @@ Result<void> PayloadSession::prepare(const CommandContext& context, std::chrono:
                     ? PayloadEncoder::create(*settingsWith({})->schemas, *choice, {}, kRecordSides[i], m_limits)
                     : PayloadEncoder();
             !checked) {
-            return tl::unexpected(checked.error());
+            return std::unexpected(checked.error());
         }
     }
     RegistryAccess access{context.clientConfig.value_or(ClientConfig()), m_location};

@@ -85,10 +85,10 @@ struct FetchCommandOptions {
 Result<FetchOptions> readFetchOptions(const FetchCommandOptions& options) {
     FetchOptions fetch;
     if (const auto read = readFetchTopic(options.topic, fetch); !read) {
-        return tl::unexpected<Error>(read.error());
+        return std::unexpected<Error>(read.error());
     }
     if (const auto read = readFetchFromOrTail(options.from, fetch); !read) {
-        return tl::unexpected<Error>(read.error());
+        return std::unexpected<Error>(read.error());
     }
     if (options.isLatest && options.follow) {
         return failure(MessageId::Other, {"--latest cannot be used with --follow: it needs the end of the records"});
@@ -101,7 +101,7 @@ Result<ReadingEnd> readEnd(const FetchCommandOptions& options, FetchOptions& fet
     if (!options.until) {
         return ReadingEnd();
     }
-    return readFetchUntil(*options.until, fetch).map([&fetch](ReadingEnd end) {
+    return readFetchUntil(*options.until, fetch).transform([&fetch](ReadingEnd end) {
         fetch.endOffset = end.offset();
         fetch.follow = fetch.follow && end.isSet();  // --until latest
         return end;
@@ -117,7 +117,7 @@ Result<std::optional<IsolationLevel>> requestedIsolation(const CommandContext& c
     if (!context.clientConfig || context.clientConfig->find("isolation.level") == nullptr) {
         return std::nullopt;
     }
-    return isolationSetting(*context.clientConfig).map([](IsolationLevel level) { return std::optional(level); });
+    return isolationSetting(*context.clientConfig).transform([](IsolationLevel level) { return std::optional(level); });
 }
 
 void reportOmitted(const CommandContext& context, const TopicSource& source) {

@@ -66,7 +66,7 @@ Result<void> readFetchFrom(std::string_view text, FetchOptions& options) {
 Result<ReadingEnd> readFetchUntil(std::string_view text, const FetchOptions& start) {
     FetchOptions position;
     if (const auto read = readPosition("--until", text, position); !read) {
-        return tl::unexpected(read.error());
+        return std::unexpected(read.error());
     }
     if (position.from == FetchFrom::End) {
         return ReadingEnd();
@@ -82,7 +82,7 @@ Result<ReadingEnd> readFetchUntil(std::string_view text, const FetchOptions& sta
 Result<void> readFetchFromOrTail(std::string_view text, FetchOptions& options) {
     const auto count = text.starts_with('-') ? wholeNumber(text.substr(1)) : std::nullopt;
     if (!count) {
-        return readFetchFrom(text, options).map_error([](Error error) {
+        return readFetchFrom(text, options).transform_error([](Error error) {
             if (error.id == MessageId::InvalidValue) {
                 error.arguments.back().insert(0, "-N, ");
             }

@@ -111,7 +111,7 @@ Result<RecordLine*> ProduceInput::parse(std::string_view line) {
                    m_options.encoders.empty() ? parseJsonLine(line) : parseJsonLine(withPayloadsAsText(line))) {
         m_line = std::move(*parsed);
     } else {
-        return tl::unexpected(std::move(parsed.error()));
+        return std::unexpected(std::move(parsed.error()));
     }
     for (const std::string& header : m_options.headers) {
         m_line.record.headers.push_back(headerOfOption(header));
@@ -119,7 +119,7 @@ Result<RecordLine*> ProduceInput::parse(std::string_view line) {
     if (m_options.encoders.empty()) {
         return &m_line;
     }
-    return encode(m_line.record).map([this] { return &m_line; });
+    return encode(m_line.record).transform([this] { return &m_line; });
 }
 
 Result<void> ProduceInput::encode(NewRecord& record) const {
@@ -171,7 +171,7 @@ void ProduceInput::parseText(std::string_view line) {
 Result<RecordLine> ProduceInput::parseJsonLine(std::string_view line) {
     const auto json = m_json.read(line);
     if (!json) {
-        return tl::unexpected(json.error());
+        return std::unexpected(json.error());
     }
     const auto read = [&json](bool isBase64) {
         return recordLineFromJson(**json, isBase64 ? RecordJsonForm::Fetched : RecordJsonForm::Written);

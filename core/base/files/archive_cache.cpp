@@ -46,7 +46,7 @@ Result<std::shared_ptr<const UnpackedArchive>> unpackCached(const std::string& i
         return *slot->result;
     }
     const Limits used = limits != nullptr ? *limits : Limits();
-    auto result = unpackArchive(source, name, used, cancel).map([](UnpackedArchive archive) {
+    auto result = unpackArchive(source, name, used, cancel).transform([](UnpackedArchive archive) {
         return std::make_shared<const UnpackedArchive>(std::move(archive));
     });
     // A cancelled run or a full disk says nothing about the next attempt.

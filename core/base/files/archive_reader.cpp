@@ -170,7 +170,7 @@ Result<std::unique_ptr<ArchiveReader>> ArchiveReader::open(const ByteSource& sou
     return reader;
 }
 
-tl::unexpected<Error> ArchiveReader::failed() const {
+std::unexpected<Error> ArchiveReader::failed() const {
     if (m_state->gzip && !m_state->gzip->damage().empty()) {
         return failure(MessageId::Other, {m_state->gzip->damage()});
     }

@@ -44,7 +44,7 @@ private:
 
     explicit ArchiveReader(std::unique_ptr<State> state);
     static Result<std::unique_ptr<ArchiveReader>> open(const ByteSource& source, Wrapping wrapping, bool hasNames);
-    tl::unexpected<Error> failed() const;
+    std::unexpected<Error> failed() const;
 
     std::unique_ptr<State> m_state;
 };

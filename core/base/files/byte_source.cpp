@@ -8,7 +8,7 @@ Result<ByteBuffer> ByteSource::bytes(std::uint64_t offset, std::uint64_t length)
     constexpr std::uint64_t kMaxUncheckedBytes = 4096;
     const auto all = length <= kMaxUncheckedBytes && offset <= INT32_MAX ? offset + length : size();
     if (!all) {
-        return tl::unexpected<Error>(all.error());
+        return std::unexpected<Error>(all.error());
     }
     // The length may come from foreign bytes: what is there bounds the allocation. One byte more lets read() meet the
     // end, and so notice a file that has shrunk.
@@ -16,7 +16,7 @@ Result<ByteBuffer> ByteSource::bytes(std::uint64_t offset, std::uint64_t length)
     ByteBuffer read(static_cast<std::size_t>(std::min(length, available + 1)));
     const auto count = this->read(offset, read);
     if (!count) {
-        return tl::unexpected<Error>(count.error());
+        return std::unexpected<Error>(count.error());
     }
     read.resize(*count);
     return read;

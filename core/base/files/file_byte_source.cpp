@@ -88,7 +88,7 @@ Result<std::uint64_t> FileByteSource::size() const {
     const std::lock_guard lock(m_mutex);
     const std::int64_t end = seekFile(m_file.get(), 0, SEEK_END);
     if (end < 0) {
-        return tl::unexpected<Error>(broken());
+        return std::unexpected<Error>(broken());
     }
     return static_cast<std::uint64_t>(end);
 }
@@ -100,10 +100,10 @@ Result<std::size_t> FileByteSource::readAt(std::uint64_t offset, std::span<std::
     const std::lock_guard lock(m_mutex);
     std::clearerr(m_file.get());
     if (seekFile(m_file.get(), static_cast<std::int64_t>(offset), SEEK_SET) < 0) {
-        return tl::unexpected<Error>(broken());
+        return std::unexpected<Error>(broken());
     }
     const std::size_t count = std::fread(into.data(), 1, into.size(), m_file.get());
-    return std::ferror(m_file.get()) == 0 ? Result<std::size_t>(count) : tl::unexpected<Error>(broken());
+    return std::ferror(m_file.get()) == 0 ? Result<std::size_t>(count) : std::unexpected<Error>(broken());
 }
 
 std::uint64_t FileByteSource::skipHole(std::uint64_t offset) const {
@@ -112,7 +112,7 @@ std::uint64_t FileByteSource::skipHole(std::uint64_t offset) const {
 #else
 Result<std::uint64_t> FileByteSource::size() const {
     const off_t end = ::lseek(::fileno(m_file.get()), 0, SEEK_END);
-    return end >= 0 ? Result<std::uint64_t>(static_cast<std::uint64_t>(end)) : tl::unexpected<Error>(broken());
+    return end >= 0 ? Result<std::uint64_t>(static_cast<std::uint64_t>(end)) : std::unexpected<Error>(broken());
 }
 
 Result<std::size_t> FileByteSource::readAt(std::uint64_t offset, std::span<std::uint8_t> into) const {
@@ -124,7 +124,7 @@ Result<std::size_t> FileByteSource::readAt(std::uint64_t offset, std::span<std::
             break;
         }
         if (count < 0 && errno != EINTR) {
-            return tl::unexpected<Error>(broken());
+            return std::unexpected<Error>(broken());
         }
         filled += count > 0 ? static_cast<std::size_t>(count) : 0;
     }

@@ -89,7 +89,7 @@ Result<InputLocation> locateInput(const std::string& path, const Limits* limits,
         // The system's own reason where nothing on the way is a file.
         auto opened = FileByteSource::open(fs::is_regular_file(status) ? outer.string() : path);
         if (!opened) {
-            return tl::unexpected(std::move(opened.error()));
+            return std::unexpected(std::move(opened.error()));
         }
         file.source = std::move(*opened);
     }
@@ -156,7 +156,7 @@ Result<InputFolder> listDirectory(const std::string& path) {
 }  // namespace
 
 Result<InputInfo> inspectInput(const std::string& path, const Limits& limits, const CancelToken& cancel) {
-    return locateInput(path, &limits, cancel).map([](const InputLocation& location) {
+    return locateInput(path, &limits, cancel).transform([](const InputLocation& location) {
         return InputInfo{!location.file, location.archive != nullptr,
                          location.archive ? location.archive->damage : std::nullopt};
     });
@@ -179,7 +179,8 @@ Result<std::shared_ptr<const ByteSource>> reopenInput(const std::string& path) {
 Result<InputFolder> listInput(const std::string& path, const Limits& limits, const CancelToken& cancel) {
     const auto location = locateInput(path, &limits, cancel);
     if (!location || location->file) {
-        return location ? failure(MessageId::FileUnreadable, {path, "not a folder"}) : tl::unexpected(location.error());
+        return location ? failure(MessageId::FileUnreadable, {path, "not a folder"})
+                        : std::unexpected(location.error());
     }
     if (!location->archive) {
         return listDirectory(path);
@@ -199,7 +200,7 @@ Result<InputFolder> listInput(const std::string& path, const Limits& limits, con
 }
 
 Result<std::vector<InputFile>> listArchive(const std::string& path, const Limits& limits, const CancelToken& cancel) {
-    return locateInput(path, &limits, cancel).map([&path](const InputLocation& location) {
+    return locateInput(path, &limits, cancel).transform([&path](const InputLocation& location) {
         std::vector<InputFile> files;
         if (location.archive && !location.file) {
             for (const auto& [name, source] : location.members()) {

@@ -112,10 +112,10 @@ Result<OutputFile> OutputFile::toFile(std::string path) {
     errno = 0;
     if (target && target->has_filename() && (isRegular || !std::filesystem::exists(before))) {
         output.m_target = *target;
-        return output.openTemporary().map([&output] { return std::move(output); });
+        return output.openTemporary().transform([&output] { return std::move(output); });
     }
     output.m_file.reset(std::fopen(output.m_path.c_str(), "ab"));
-    return output.m_file ? Result<OutputFile>(std::move(output)) : tl::unexpected(output.refused().error());
+    return output.m_file ? Result<OutputFile>(std::move(output)) : std::unexpected(output.refused().error());
 }
 
 Result<void> OutputFile::openTemporary() {
@@ -220,7 +220,7 @@ Result<void> saveFile(const std::string& path, ByteView bytes, FileAccess access
     }
     auto output = OutputFile::toFile(path);
     if (!output) {
-        return tl::unexpected<Error>(output.error());
+        return std::unexpected<Error>(output.error());
     }
     if (access == FileAccess::OwnerOnly) {
         output->makePrivate();

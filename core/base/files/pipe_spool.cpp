@@ -50,7 +50,7 @@ PipeSpool::PipeSpool(const std::string& pipe, std::shared_ptr<State> state)
     : m_state(std::move(state)), m_name(pipeName(pipe), m_state->file) {}
 
 Result<std::shared_ptr<PipeSpool>> PipeSpool::open(const std::string& pipe, std::uint64_t maxBytes) {
-    return TemporaryFile::create().map([&](std::shared_ptr<TemporaryFile> file) {
+    return TemporaryFile::create().transform([&](std::shared_ptr<TemporaryFile> file) {
         const auto state = std::make_shared<State>();
         state->file = std::move(file);
         // No system can interrupt every kind of read, so nobody waits for the thread. It ends with its next read.

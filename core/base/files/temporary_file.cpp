@@ -9,7 +9,7 @@
 namespace brokerscope {
 namespace {
 
-tl::unexpected<Error> temporaryFileFailure(const std::filesystem::path& folder, const std::string& reason) {
+std::unexpected<Error> temporaryFileFailure(const std::filesystem::path& folder, const std::string& reason) {
     return failure(MessageId::FileUnwritable,
                    {fmt::format("a temporary file in {}", folder.empty() ? "TMPDIR" : folder.parent_path().string()),
                     reason + "; set TMPDIR to another folder"});

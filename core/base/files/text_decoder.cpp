@@ -24,7 +24,7 @@ bool isUtf16WithoutMark(ByteView head) {
 }
 
 Error unsupportedEncoding(std::string_view name) {
-    return failure(MessageId::Other, {fmt::format("{} is not supported. Convert the text to UTF-8", name)}).value();
+    return failure(MessageId::Other, {fmt::format("{} is not supported. Convert the text to UTF-8", name)}).error();
 }
 
 }  // namespace
@@ -88,7 +88,7 @@ void TextDecoder::convertUtf16(bool isLast) {
     }
     m_pending.erase(0, 2 * units.size());
     if (!appendUtf16(m_text, units) || (isLast && !m_pending.empty())) {
-        m_error = failure(MessageId::Other, {"invalid UTF-16: a lone surrogate or a truncated character"}).value();
+        m_error = failure(MessageId::Other, {"invalid UTF-16: a lone surrogate or a truncated character"}).error();
     }
 }
 
@@ -96,7 +96,7 @@ Result<std::string> decodeText(std::string_view bytes, NonUtf8 nonUtf8) {
     TextDecoder decoder;
     const std::string_view text = decoder.decode(bytes, true);
     if (const auto& error = decoder.error()) {
-        return tl::unexpected(*error);
+        return std::unexpected(*error);
     }
     const ByteView raw = asBytes(text);
     const auto invalid = nonUtf8 == NonUtf8::Keep ? std::nullopt : firstInvalidUtf8(raw);

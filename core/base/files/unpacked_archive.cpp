@@ -32,7 +32,7 @@ public:
         const auto upTo = [&](std::uint64_t end) {
             return into.first(std::min<std::uint64_t>(into.size(), end - std::min(offset, end)));
         };
-        return m_whole->read(m_offset + offset, upTo(m_stored)).map([&](std::size_t count) {
+        return m_whole->read(m_offset + offset, upTo(m_stored)).transform([&](std::size_t count) {
             std::ranges::fill(upTo(m_size).subspan(count), std::uint8_t{0});
             return upTo(m_size).size();
         });
@@ -109,7 +109,7 @@ public:
 
     Result<UnpackedArchive> run() {
         if (auto done = unpackLayer(m_source, {}, 0); !done) {
-            return tl::unexpected(std::move(done.error()));
+            return std::unexpected(std::move(done.error()));
         }
         if (m_archive.damage && m_dataBytes == 0 && m_holeBytes == 0) {
             return failure(MessageId::FileUnreadable, m_archive.damage->arguments);
@@ -137,7 +137,7 @@ private:
         if (!m_archive.damage) {
             m_archive.damage =
                 failure(MessageId::ArchiveDamaged, {member.empty() ? m_name : m_name + '/' + member, error.text()})
-                    .value();
+                    .error();
         }
     }
 

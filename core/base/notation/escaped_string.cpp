@@ -137,7 +137,7 @@ Result<NotationReading> readLiterals(std::string_view text, const std::vector<st
         const auto bytes =
             isOpen ? takeCharacters(content, literal.front(), dialect) : takeQuotedString(content, dialect);
         if (!bytes) {
-            return tl::unexpected(bytes.error());
+            return std::unexpected(bytes.error());
         }
         reading.bytes.insert(reading.bytes.end(), bytes->begin(), bytes->end());
     }
@@ -164,7 +164,7 @@ Result<NotationReading> readUnquoted(std::string_view text, std::size_t escape, 
         }
         const auto bytes = takeCharacters(line, '\n', dialect);
         if (!bytes) {
-            return tl::unexpected(bytes.error());
+            return std::unexpected(bytes.error());
         }
         reading.bytes.insert(reading.bytes.end(), bytes->begin(), bytes->end());
     }
@@ -206,7 +206,7 @@ Result<NotationReadings> readEscapedString(std::string_view text) {
                                         EscapeDialect{usual.hasOctal || hasLongOctal, !usual.isLatin1}}) {
         auto reading = isQuoted ? readLiterals(text, literals, dialect) : readUnquoted(text, escape, dialect);
         if (!reading) {
-            return tl::unexpected(std::move(reading.error()));
+            return std::unexpected(std::move(reading.error()));
         }
         if (!readings.empty()) {
             reading->notes.emplace_back(dialect.isLatin1 != usual.isLatin1

@@ -48,7 +48,7 @@ bool isAlphanumeric(char character) {
            (character >= 'A' && character <= 'Z');
 }
 
-tl::unexpected<Error> invalidAt(std::string place, std::string_view text, std::string expected) {
+std::unexpected<Error> invalidAt(std::string place, std::string_view text, std::string expected) {
     return failure(MessageId::InvalidValue, {std::move(place), excerpt(text), std::move(expected)});
 }
 

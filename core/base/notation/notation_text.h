@@ -33,7 +33,7 @@ std::optional<Number> parseNumber(std::string_view digits, int base) {
 }
 
 // InvalidValue: `place`: "text" is not `expected`.
-tl::unexpected<Error> invalidAt(std::string place, std::string_view text, std::string expected);
+std::unexpected<Error> invalidAt(std::string place, std::string_view text, std::string expected);
 // The note for text around the bytes: ignored "DEBUG sent:".
 std::string ignoredNote(std::string_view text);
 

@@ -376,7 +376,7 @@ Result<NotationReadings> readBareList(std::string_view text) {
         }
         auto elements = lineElements(withoutLogFields(line), ++number);
         if (!elements) {
-            return tl::unexpected(std::move(elements.error()));
+            return std::unexpected(std::move(elements.error()));
         }
         const std::string_view prefix = elements->empty() ? line : before(line, elements->front());
         // A title may end in a number.
@@ -402,7 +402,7 @@ Result<NotationReadings> readBareList(std::string_view text) {
     }
     readings->resize(1);
     return expandRepeats(readings->front(), repeats.front().first, repeats.size() == 1 ? repeats.front().second : 0)
-        .map([&readings] { return std::move(*readings); });
+        .transform([&readings] { return std::move(*readings); });
 }
 
 }  // namespace brokerscope

@@ -234,7 +234,7 @@ Result<NotationReadings> readOffsetDump(std::string_view text, const Limits& lim
     DumpReader reader(*start, limits);
     for (std::size_t i = start->line; i < lines.size(); ++i) {
         if (auto read = reader.read(lines[i], i + 1); !read) {
-            return tl::unexpected(std::move(read.error()));
+            return std::unexpected(std::move(read.error()));
         }
     }
     return NotationReadings{reader.take()};

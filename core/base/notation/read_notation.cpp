@@ -223,7 +223,7 @@ Result<NotationReadings> tokenised(std::string_view text, bool isPlainHex, const
 Result<NotationReadings> readNotation(std::string_view pasted, const Limits& limits) {
     const auto decoded = decodeText(pasted, NonUtf8::Keep);
     if (!decoded) {
-        return tl::unexpected(decoded.error());
+        return std::unexpected(decoded.error());
     }
     const std::string text = normalised(*decoded);
     auto hex = fromHex(text);
@@ -240,7 +240,7 @@ Result<NotationReadings> readNotation(std::string_view pasted, const Limits& lim
     if (hex) {
         addReadings(readings, {{Notation::Hex, std::move(*hex)}});
     } else if (readings.empty()) {
-        return tl::unexpected(std::move(hex.error()));
+        return std::unexpected(std::move(hex.error()));
     }
     return readings;
 }

@@ -520,7 +520,7 @@ Result<Candidate> decodeVersioned(const IdentifyContext& context, std::string_vi
     auto layout = key != nullptr ? context.registry.layout(name, key->validVersions.min, {key->release, key->isPreview})
                                  : context.registry.layout(name, prefix, context.choice);
     if (!layout) {
-        return tl::unexpected(std::move(layout.error()));
+        return std::unexpected(std::move(layout.error()));
     }
     const int version = (*layout)->version;
     const ByteSpan body{BufferId::Main, kPrefixBytes, bytes->size() - kPrefixBytes};

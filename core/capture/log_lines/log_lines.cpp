@@ -240,12 +240,12 @@ Result<LogLineCounts> readLogLines(const ByteSource& source, const LogLineSinks&
     for (std::uint64_t offset = source.skipHole(0); joiner.isWanted() && splitter.isWanted();) {
         const auto size = source.read(offset, buffer);
         if (!size) {
-            return tl::unexpected(size.error());
+            return std::unexpected(size.error());
         }
         addChunk(decoder.decode(asText(ByteView(buffer).first(*size)), *size == 0));
         if (const auto& error = decoder.error()) {
             finish(true);
-            return tl::unexpected(*error);
+            return std::unexpected(*error);
         }
         offset += *size;
         if (*size == 0 || !sinks.progress(offset)) {

@@ -76,9 +76,9 @@ bool isProtocolLog(const ByteSource& source) {
 // Returns the number of bytes read.
 Result<std::size_t> ProtocolLogFile::readText(std::uint64_t length, bool mayGrow) {
     if (const auto& error = m_decoder.error()) {
-        return tl::unexpected(*error);
+        return std::unexpected(*error);
     }
-    return m_source->bytes(m_position, length).map([&](const ByteBuffer& chunk) {
+    return m_source->bytes(m_position, length).transform([&](const ByteBuffer& chunk) {
         m_position += chunk.size();
         m_text += m_decoder.decode(asText(chunk), chunk.size() < length && !mayGrow);
         return chunk.size();
@@ -97,7 +97,7 @@ Result<bool> ProtocolLogFile::readChunk(bool mayGrow) {
         count = readText(size, mayGrow);
     }
     if (!count) {
-        return tl::unexpected(count.error());
+        return std::unexpected(count.error());
     }
     // An error of the decoder is returned by the next call, after the entries before it.
     const bool isAtEnd = (isDocument || *count < kProtocolChunkBytes) && !m_decoder.error();

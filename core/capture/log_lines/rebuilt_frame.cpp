@@ -195,7 +195,7 @@ Result<ByteBuffer> loggedHeaderBytes(const SchemaRegistry& registry, const Schem
         isRequest ? requestHeaderLayout(registry, line.apiKey, line.apiVersion, choice)
                   : registry.responseHeaderVersion(line.apiKey, line.apiVersion, choice).and_then(responseLayout);
     if (!layout) {
-        return tl::unexpected(layout.error());
+        return std::unexpected(layout.error());
     }
     ValueDraft header = ValueDraft::fromDefaults((*layout)->spec);
     setField(header.root, "CorrelationId", std::int64_t{line.correlationId});

@@ -24,7 +24,7 @@ Result<Endpoint> parseMappingSide(std::string text) {
         return Endpoint::parse(text);
     }
     text.back() = '1';
-    return Endpoint::parse(text).map([](const Endpoint& address) { return Endpoint{address.host, 0}; });
+    return Endpoint::parse(text).transform([](const Endpoint& address) { return Endpoint{address.host, 0}; });
 }
 
 std::string mappingSideText(const Endpoint& side) {

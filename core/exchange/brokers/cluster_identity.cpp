@@ -168,7 +168,7 @@ Error ClusterIdentity::clusterMismatch(const Endpoint& address, const std::strin
     const std::string& ownId = m_cluster->clusterId;
     const std::string source = fmt::format("{} is cluster {}", m_cluster->answeredBy.toString(), ownId);
     const auto mismatch = [](std::string evidence, std::string nextStep) {
-        return failure(MessageId::ClusterMismatch, {std::move(evidence), std::move(nextStep)}).value();
+        return failure(MessageId::ClusterMismatch, {std::move(evidence), std::move(nextStep)}).error();
     };
     if (mappedAddress(m_mappings, address) == mappedAddress(m_mappings, m_cluster->answeredBy)) {
         return mismatch(
@@ -190,7 +190,7 @@ Error ClusterIdentity::brokerMismatch(const Endpoint& address, std::int32_t expe
                    {fmt::format("Broker {} is expected at {}, which leads to {}", expected, withMapping(address),
                                 found ? fmt::format("broker {}", *found) : "another broker"),
                     "Correct " + mappingAdvice(address)})
-        .value();
+        .error();
 }
 
 }  // namespace brokerscope

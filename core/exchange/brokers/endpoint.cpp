@@ -6,7 +6,7 @@
 namespace brokerscope {
 namespace {
 
-tl::unexpected<Error> notAnEndpoint(std::string_view text) {
+std::unexpected<Error> notAnEndpoint(std::string_view text) {
     return failure(MessageId::InvalidValue, {"address", std::string(text), "HOST:PORT"});
 }
 
@@ -55,7 +55,7 @@ Result<std::vector<Endpoint>> Endpoint::parseList(std::string_view text) {
         const std::size_t comma = text.find(',');
         Result<Endpoint> endpoint = parse(text.substr(0, comma));
         if (!endpoint) {
-            return tl::unexpected(endpoint.error());
+            return std::unexpected(endpoint.error());
         }
         endpoints.push_back(std::move(*endpoint));
         if (comma == std::string_view::npos) {

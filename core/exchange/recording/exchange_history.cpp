@@ -40,11 +40,11 @@ Result<std::unique_ptr<ExchangeHistory>> ExchangeHistory::open(const std::string
     std::unique_ptr<ExchangeHistory> history(new ExchangeHistory(path, registry, std::move(options)));
     auto file = RecordingFile::open(path);
     if (!file) {
-        return tl::unexpected<Error>(file.error());
+        return std::unexpected<Error>(file.error());
     }
     history->m_file.emplace(std::move(*file));
     if (const auto read = history->read(); !read) {
-        return tl::unexpected<Error>(read.error());
+        return std::unexpected<Error>(read.error());
     }
     return history;
 }
@@ -52,11 +52,11 @@ Result<std::unique_ptr<ExchangeHistory>> ExchangeHistory::open(const std::string
 Result<void> ExchangeHistory::read() {
     auto source = FileByteSource::open(m_path);
     if (!source) {
-        return tl::unexpected<Error>(source.error());
+        return std::unexpected<Error>(source.error());
     }
     auto content = readHistory(m_registry, std::move(*source), reading());
     if (!content) {
-        return tl::unexpected<Error>(content.error());
+        return std::unexpected<Error>(content.error());
     }
     m_diagnostics = std::move(content->diagnostics);
     for (HistoryEntry& entry : content->entries) {
@@ -106,11 +106,11 @@ Result<HistoryId> ExchangeHistory::add(const Exchange& exchange) {
     }
     const std::lock_guard lock(m_mutex);
     if (const auto begun = noted(beginRun()); !begun) {
-        return tl::unexpected<Error>(begun.error());
+        return std::unexpected<Error>(begun.error());
     }
     const std::uint64_t offset = m_file->size();
     if (const auto appended = noted(append(RecordingKind::Exchange, payload)); !appended) {
-        return tl::unexpected<Error>(appended.error());
+        return std::unexpected<Error>(appended.error());
     }
     HistoryEntry entry{historySummary(recorded), {offset, m_file->size() - offset, 0}};
     entry.summary.id = static_cast<HistoryId>(++m_lastId);
@@ -148,7 +148,7 @@ Result<RecordedExchange> ExchangeHistory::load(HistoryId id) const {
         auto reader = FileByteSource::open(m_path).and_then(
             [this](auto source) { return RecordingReader::open(m_registry, std::move(source), reading()); });
         if (!reader) {
-            return tl::unexpected<Error>(reader.error());
+            return std::unexpected<Error>(reader.error());
         }
         m_reader.emplace(std::move(*reader));
     }
@@ -182,7 +182,7 @@ Result<void> ExchangeHistory::writeAnew(std::deque<HistoryEntry> kept) {
         std::filesystem::remove(newPath(), ignored);
         // Not again for every exchange: only when as much more is gone.
         m_overhead = m_file->size() - std::min(m_file->size(), m_bytes);
-        return tl::unexpected<Error>(copied.error());
+        return std::unexpected<Error>(copied.error());
     }
     auto replaced = replaceFile();
     if (replaced) {
@@ -194,11 +194,11 @@ Result<void> ExchangeHistory::writeAnew(std::deque<HistoryEntry> kept) {
 Result<ExchangeHistory::NewPlaces> ExchangeHistory::writeCopy(const std::deque<HistoryEntry>& kept) const {
     auto source = FileByteSource::open(m_path);
     if (!source) {
-        return tl::unexpected<Error>(source.error());
+        return std::unexpected<Error>(source.error());
     }
     auto copy = RecordingFile::open(newPath());
     if (!copy) {
-        return tl::unexpected<Error>(copy.error());
+        return std::unexpected<Error>(copy.error());
     }
     std::map<std::uint64_t, const HistoryEntry*> byOffset;
     for (const HistoryEntry& entry : kept) {
@@ -218,7 +218,7 @@ Result<ExchangeHistory::NewPlaces> ExchangeHistory::writeCopy(const std::deque<H
             return copy->append(bytes);
         });
     const auto closed = copied ? copy->close() : copied;
-    return closed ? Result<NewPlaces>(std::move(places)) : tl::unexpected<Error>(closed.error());
+    return closed ? Result<NewPlaces>(std::move(places)) : std::unexpected<Error>(closed.error());
 }
 
 // The old file is let go of first: not every system replaces a file that is open.
@@ -229,7 +229,7 @@ Result<void> ExchangeHistory::replaceFile() {
     std::filesystem::rename(newPath(), m_path, code);
     auto file = RecordingFile::open(m_path);
     if (!file) {
-        return tl::unexpected<Error>(file.error());
+        return std::unexpected<Error>(file.error());
     }
     m_file.emplace(std::move(*file));
     return code ? failure(MessageId::FileUnwritable, {m_path, code.message()}) : Result<void>();

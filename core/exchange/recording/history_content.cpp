@@ -80,7 +80,7 @@ Result<HistoryContent> readHistory(const SchemaRegistry& registry, std::shared_p
                                    const RecordingOptions& options) {
     auto reader = RecordingReader::open(registry, std::move(source), options);
     if (!reader) {
-        return tl::unexpected<Error>(reader.error());
+        return std::unexpected<Error>(reader.error());
     }
     HistoryContent content;
     while (const auto recorded = reader->next()) {
@@ -95,7 +95,7 @@ Result<void> copyHistory(std::shared_ptr<const ByteSource> source,
                          const std::function<bool(std::uint64_t offset)>& isKept, const AppendBlock& append) {
     auto blocks = RecordingBlocks::open(std::move(source));
     if (!blocks) {
-        return tl::unexpected<Error>(blocks.error());
+        return std::unexpected<Error>(blocks.error());
     }
     HistoryCopy copy(isKept, append);
     while (auto block = blocks->next()) {

@@ -31,7 +31,7 @@ RecordingMarker markerAt(ByteView bytes, std::size_t offset) {
 Result<RecordingBlocks> RecordingBlocks::open(std::shared_ptr<const ByteSource> source, std::uint64_t largestBlock) {
     RecordingBlocks blocks(std::move(source), largestBlock);
     if (const auto read = blocks.readFileHead(); !read) {
-        return tl::unexpected<Error>(read.error());
+        return std::unexpected<Error>(read.error());
     }
     return blocks;
 }
@@ -39,7 +39,7 @@ Result<RecordingBlocks> RecordingBlocks::open(std::shared_ptr<const ByteSource> 
 Result<void> RecordingBlocks::readFileHead() {
     const auto read = m_source->bytes(0, kRecordingHeadBytes);
     if (!read) {
-        return tl::unexpected<Error>(read.error());
+        return std::unexpected<Error>(read.error());
     }
     if (!isRecording(*read)) {
         const ByteView first = ByteView(*read).first(std::min<std::size_t>(read->size(), kRecordingMagic.size()));
@@ -208,7 +208,7 @@ void RecordingBlocks::finish() {
 
 Result<RecordingBlock> RecordingBlocks::at(std::uint64_t offset) const {
     if (const auto size = m_source->size(); !size) {
-        return tl::unexpected<Error>(size.error());
+        return std::unexpected<Error>(size.error());
     }
     RecordingBlock block;
     if (blockAt(offset, block) != Found::Block) {

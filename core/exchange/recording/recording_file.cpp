@@ -99,7 +99,7 @@ Result<RecordingFile> RecordingFile::open(const std::string& path) {
     constexpr OutputKind kRecordingOutput{"a recording",
                                           [](std::string_view start) { return isRecording(asBytes(start)); }};
     if (const auto allowed = checkReplaceable(path, kRecordingOutput); !allowed) {
-        return tl::unexpected<Error>(allowed.error());
+        return std::unexpected<Error>(allowed.error());
     }
     errno = 0;
     const int file = openedFile(path);
@@ -108,7 +108,7 @@ Result<RecordingFile> RecordingFile::open(const std::string& path) {
     }
     RecordingFile opened(path, file);
     if (const auto begun = opened.begin(); !begun) {
-        return tl::unexpected<Error>(begun.error());
+        return std::unexpected<Error>(begun.error());
     }
     return opened;
 }

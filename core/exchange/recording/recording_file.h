@@ -34,7 +34,7 @@ private:
     RecordingFile(std::string path, int file) : m_path(std::move(path)), m_file(file) {}
 
     Result<void> begin();
-    tl::unexpected<Error> refused(std::string reason) const {
+    std::unexpected<Error> refused(std::string reason) const {
         return failure(MessageId::FileUnwritable, {m_path, std::move(reason)});
     }
 

@@ -27,7 +27,7 @@ Result<RecordingReader> RecordingReader::open(const SchemaRegistry& registry, st
                                               RecordingOptions options) {
     auto blocks = RecordingBlocks::open(std::move(source), largestBlock(options.limits));
     if (!blocks) {
-        return tl::unexpected<Error>(blocks.error());
+        return std::unexpected<Error>(blocks.error());
     }
     return RecordingReader(registry, std::move(*blocks), std::move(options));
 }
@@ -152,7 +152,7 @@ SchemaChoice RecordingReader::choice(std::uint32_t run) const {
 Result<RecordedExchange> RecordingReader::at(const RecordingEntry& entry) const {
     auto found = m_blocks.at(entry.offset);
     if (!found) {
-        return tl::unexpected<Error>(found.error());
+        return std::unexpected<Error>(found.error());
     }
     const RecordingMigrations& migrations = migrationsOf(m_options);
     const bool isExchange = found->kind == RecordingKind::Exchange && migrations.knows(found->kind, found->version);

@@ -28,12 +28,12 @@ Result<std::unique_ptr<RecordingWriter>> RecordingWriter::open(const std::string
                                                                ExchangeQueueLimits queue) {
     auto file = RecordingFile::open(path);
     if (!file) {
-        return tl::unexpected<Error>(file.error());
+        return std::unexpected<Error>(file.error());
     }
     std::unique_ptr<RecordingWriter> writer(
         new RecordingWriter(std::move(*file), registry, std::move(run), limits, queue));
     if (const auto begun = writer->append(RecordingKind::RunHead, runHeadPayload(writer->m_run)); !begun) {
-        return tl::unexpected<Error>(begun.error());
+        return std::unexpected<Error>(begun.error());
     }
     return writer;
 }

@@ -160,7 +160,7 @@ Result<AssignmentPrediction> predictAssignment(const ObservedAssignment& observe
     AssignorGroup group = observed.group;
     const std::size_t members = change.members ? *change.members : group.members.size() + change.newMembers.size();
     if (const auto checked = checkChange(group, change, members); !checked) {
-        return tl::unexpected(checked.error());
+        return std::unexpected(checked.error());
     }
     for (const auto& [topic, count] : change.partitions) {
         setPartitionCount(group, topic, count);

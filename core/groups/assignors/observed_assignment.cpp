@@ -184,7 +184,7 @@ Result<ObservedAssignment> observedAssignment(const TimelineSnapshot& timeline, 
         std::accumulate(counts.begin(), counts.end(), std::uint64_t{0},
                         [](std::uint64_t sum, const auto& topic) { return sum + topic.second; });
     if (const auto checked = checkAssignorLimits(members.size(), counts.size(), total); !checked) {
-        return tl::unexpected(checked.error());
+        return std::unexpected(checked.error());
     }
     for (const auto& [topic, count] : counts) {
         observed.group.topics.push_back(topic);

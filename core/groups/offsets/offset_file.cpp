@@ -51,7 +51,7 @@ private:
     }
 };
 
-tl::unexpected<Error> offsetFileError(std::size_t line, const std::string& problem) {
+std::unexpected<Error> offsetFileError(std::size_t line, const std::string& problem) {
     return failure(MessageId::Other, {fmt::format("line {}: {}", line, problem)});
 }
 
@@ -181,7 +181,7 @@ private:
 
 Result<OffsetFile> parseOffsetTable(std::string_view text, const std::string& group) {
     OffsetTable table(group);
-    std::optional<tl::unexpected<Error>> title;  // an error, unless a header follows it
+    std::optional<std::unexpected<Error>> title;  // an error, unless a header follows it
     std::size_t titleLines = 0;
     for (std::size_t number = 1; !text.empty(); ++number) {
         const std::string_view line = text.substr(0, text.find_first_of("\r\n"));

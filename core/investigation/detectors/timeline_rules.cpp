@@ -447,7 +447,7 @@ private:
             return;
         }
         const std::int64_t timeMs = settledMoment(m_timeline, m_timeline.lastMs);
-        const auto explanation = observedAssignment(m_timeline, timeMs, lag).map(explainAssignment);
+        const auto explanation = observedAssignment(m_timeline, timeMs, lag).transform(explainAssignment);
         if (explanation && explanation->isSevere) {
             const auto& intervals = lane(explanation->busiest).intervals;
             const MemberInterval& state = intervals[firstEndingAfter(intervals, timeMs)];
@@ -468,7 +468,7 @@ private:
     void reportIdle() {
         if (!m_idle.empty()) {
             Occurrence& latest = m_idle.back();
-            if (const auto explanation = observedAssignment(m_timeline, latest.timeMs).map(explainAssignment)) {
+            if (const auto explanation = observedAssignment(m_timeline, latest.timeMs).transform(explainAssignment)) {
                 latest.advice = explanation->advice;
             }
         }

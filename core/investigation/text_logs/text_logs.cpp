@@ -171,7 +171,7 @@ Result<void> TextLogs::read(const std::string& file, const ByteSource& source,
                  "are used. Filter them by group or time",
                  counts->lines, kMaxEntries)});
     }
-    return counts.map([](const LogLineCounts&) {});
+    return counts.transform([](const LogLineCounts&) {});
 }
 
 void TextLogs::noteRequests() {

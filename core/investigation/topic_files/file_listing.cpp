@@ -27,7 +27,7 @@ FileContent contentOf(LogFileKind kind) {
 Result<FileEntry> describe(const std::string& path, const Limits& limits) {
     auto source = openInput(path, limits);
     if (!source) {
-        return tl::unexpected<Error>(source.error());
+        return std::unexpected<Error>(source.error());
     }
     const std::filesystem::path place(path);
     FileEntry entry;
@@ -37,7 +37,7 @@ Result<FileEntry> describe(const std::string& path, const Limits& limits) {
     const auto size = (*source)->size();
     auto recognized = recognizeFile(entry.name, **source, limits);
     if (!size || !recognized) {
-        return tl::unexpected<Error>(size ? recognized.error() : size.error());
+        return std::unexpected<Error>(size ? recognized.error() : size.error());
     }
     entry.size = *size;
     entry.kind = recognized->kind;
@@ -64,7 +64,7 @@ void addFiles(std::vector<FileEntry>& entries, const Files& files, const CancelT
 
 Result<void> addLogFolder(std::vector<FileEntry>& entries, const std::string& path, const CancelToken& cancel,
                           const Limits& limits) {
-    return readLogFolder(path, limits).map([&](const LogFolder& folder) {
+    return readLogFolder(path, limits).transform([&](const LogFolder& folder) {
         addFiles(entries, folder.files, cancel, limits);
         for (const std::string& partition : folder.partitions) {
             if (const auto inner = readLogFolder(partition, limits); inner && !cancel.isCancelled()) {
@@ -88,14 +88,17 @@ Result<std::vector<FileEntry>> listFiles(const std::string& path, const CancelTo
     const auto info = inspectInput(path, limits, cancel);
     const auto listed = info.and_then([&](const InputInfo& input) {
         if (!input.isFolder) {
-            return describe(path, limits).map([&entries](FileEntry entry) { entries.push_back(std::move(entry)); });
+            return describe(path, limits).transform([&entries](FileEntry entry) {
+                entries.push_back(std::move(entry));
+            });
         }
-        return input.isUnpacked
-                   ? listArchive(path, limits).map([&](const auto& files) { addFiles(entries, files, cancel, limits); })
-                   : addLogFolder(entries, path, cancel, limits);
+        return input.isUnpacked ? listArchive(path, limits).transform([&](const auto& files) {
+            addFiles(entries, files, cancel, limits);
+        })
+                                : addLogFolder(entries, path, cancel, limits);
     });
     if (!listed) {
-        return tl::unexpected<Error>(listed.error());
+        return std::unexpected<Error>(listed.error());
     }
     if (info->damage && !entries.empty()) {
         entries.back().remark = Diagnostic{Severity::Error, info->damage->id, info->damage->arguments, {}, {}};

@@ -53,7 +53,7 @@ Result<Topics> segmentAlone(const std::string& path, const Limits& limits) {
     std::error_code code;
     const auto isSegment = isSegmentFile(path, limits);
     if (!isSegment) {
-        return tl::unexpected<Error>(isSegment.error());
+        return std::unexpected<Error>(isSegment.error());
     }
     const std::uint64_t size =
         openInput(path, limits).and_then([](const auto& source) { return source->size(); }).value_or(0);
@@ -81,7 +81,7 @@ void readNewestSnapshot(FileTopic& files) {
 Result<Topics> segmentsBelow(const std::string& path, const CancelToken& cancel, const Limits& limits) {
     const auto folder = readLogFolder(path, limits);
     if (!folder) {
-        return tl::unexpected<Error>(folder.error());
+        return std::unexpected<Error>(folder.error());
     }
     Topics topics;
     // A log directory is no partition, though it has a checkpoint of its own.
@@ -105,7 +105,7 @@ Result<std::vector<FileTopic>> listFileTopics(const std::string& path, const Can
         return info.isFolder ? segmentsBelow(path, cancel, limits) : segmentAlone(path, limits);
     });
     if (!topics) {
-        return tl::unexpected<Error>(topics.error());
+        return std::unexpected<Error>(topics.error());
     }
     if (topics->empty()) {
         return failure(MessageId::FileUnreadable, {path, "the folder contains no log segments"});
@@ -132,7 +132,7 @@ const FileTopic* topicOfListing(const std::vector<FileTopic>& listing, std::stri
 Result<bool> isSegmentFile(const std::string& path, const Limits& limits) {
     const auto file = openInput(path, limits);
     if (!file) {
-        return tl::unexpected<Error>(file.error());
+        return std::unexpected<Error>(file.error());
     }
     const auto known = recognizeFile(std::filesystem::path(path).filename().string(), **file, limits);
     return known && (known->kind == LogFileKind::Log || known->kind == LogFileKind::MetadataSnapshot);

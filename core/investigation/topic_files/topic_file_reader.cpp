@@ -123,7 +123,7 @@ void TopicFileReader::read(const std::vector<std::string>& paths) {
 Result<void> TopicFileReader::addPath(const std::string& path) {
     const auto info = inspectInput(path, limits(), m_options.cancel);
     if (!info) {
-        return tl::unexpected(info.error());
+        return std::unexpected(info.error());
     }
     if (!info->isFolder && exchangeFormatOf(path, limits()) != ExchangeFormat::None) {
         addCapture(path);
@@ -146,7 +146,7 @@ Result<void> TopicFileReader::addPath(const std::string& path) {
 Result<void> TopicFileReader::addTopicAt(const std::string& path) {
     const auto listing = listFileTopics(path, m_options.cancel, limits());
     if (!listing) {
-        return tl::unexpected(listing.error());
+        return std::unexpected(listing.error());
     }
     bool isAssumed = false;
     const FileTopic* topic = topicOfListing(*listing, m_topic, isAssumed);

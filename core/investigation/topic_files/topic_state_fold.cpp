@@ -127,7 +127,7 @@ bool TopicStateFold::isFullBefore(const TopicEntry& entry) {
         if (m_isFull) {
             const std::string what = "state reconstruction stopped: a state of " + std::to_string(held) + " bytes";
             m_faults.note(entry.partition, entry.entry.offset,
-                          failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_limits.state)}).value());
+                          failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_limits.state)}).error());
         }
     }
     const std::int32_t records =

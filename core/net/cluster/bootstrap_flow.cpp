@@ -33,7 +33,7 @@ BootstrapFlow::BootstrapFlow(const SchemaRegistry& registry, SchemaChoice choice
     , m_addresses(std::move(addresses))
     , m_mayProbeSasl(security == nullptr || (!security->sasl && !security->skipsLogin))
     , m_usesTls(security != nullptr && security->tls)
-    , m_outcome(tl::unexpected(bootstrapFailure({}))) {}
+    , m_outcome(std::unexpected(bootstrapFailure({}))) {}
 
 void BootstrapFlow::begin() {
     if (m_at < m_addresses.size()) {
@@ -45,7 +45,7 @@ void BootstrapFlow::begin() {
 
 void BootstrapFlow::next(const TransportError& error) {
     m_failures.push_back({m_addresses[m_at++], error});
-    m_outcome = tl::unexpected(bootstrapFailure(m_failures));
+    m_outcome = std::unexpected(bootstrapFailure(m_failures));
     begin();
 }
 
@@ -103,7 +103,7 @@ void BootstrapFlow::noteMetadataFailure(const AnsweredResult& result) {
     m_metadataFailure = {m_addresses[m_at], m_versions, failed->error, result.value_or(nullptr), m_failures};
     if (omitsMetadata() && m_versions->api(api_key::kDescribeCluster) == nullptr) {
         const std::string message = m_addresses[m_at].toString() + " does not advertise Metadata in ApiVersions";
-        m_metadataFailure->error = failure(MessageId::Other, {message}).value();
+        m_metadataFailure->error = failure(MessageId::Other, {message}).error();
     }
 }
 
@@ -121,7 +121,7 @@ void BootstrapFlow::askMetadata() {
     }
     if (version < 0) {
         const TransportError error{{MessageId::NoCommonVersion, {"Metadata", ""}, std::nullopt, {}}, std::nullopt};
-        noteMetadataFailure(tl::unexpected(error));
+        noteMetadataFailure(std::unexpected(error));
         return next(error);
     }
     auto body = newRequestBody(m_context.registry, api_key::kMetadata, version, m_context.choice);
@@ -159,13 +159,13 @@ void BootstrapFlow::askDescribeCluster(bool isOfControllers) {
 }
 
 // A list that a limit has cut would be taken for the whole one.
-tl::expected<NodeRef, TransportError> BootstrapFlow::wholeBody(const AnsweredResult& result) const {
+std::expected<NodeRef, TransportError> BootstrapFlow::wholeBody(const AnsweredResult& result) const {
     if (!result) {
-        return tl::unexpected(result.error());
+        return std::unexpected(result.error());
     }
     const auto answer = responseTree(m_context.registry, **result, m_context.choice, m_context.limits);
     if (const auto failed = failureOf(**result, answer.get())) {
-        return tl::unexpected(*failed);
+        return std::unexpected(*failed);
     }
     return bodyOf(answer);
 }
@@ -213,7 +213,7 @@ TransportError BootstrapFlow::afterSaslProbe(const TransportError& closed, const
                           m_addresses[m_at].toString() + " closed the connection: this listener requires SASL",
                           fmt::format("Set security.protocol={}, and sasl.mechanism to one of: {}.",
                                       m_usesTls ? "SASL_SSL" : "SASL_PLAINTEXT", fmt::join(offered, ", ")))
-                .value(),
+                .error(),
             std::nullopt};
 }
 

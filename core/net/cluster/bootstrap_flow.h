@@ -27,7 +27,7 @@ public:
         std::shared_ptr<const BrokerVersions> versions;
         std::vector<AddressFailure> unusable;  // addresses that were tried before
     };
-    const tl::expected<Found, TransportError>& outcome() const { return m_outcome; }
+    const std::expected<Found, TransportError>& outcome() const { return m_outcome; }
     // After Done with an error: the first address that failed only at Metadata, with the newest version that was tried.
     // Nothing where TLS, a login or the cluster's identity is at fault. It has no hint.
     std::optional<MetadataFailure> metadataFailure() const;
@@ -48,7 +48,7 @@ private:
     void send(std::int16_t apiKey, std::int16_t version, ValueDraft body,
               std::function<void(const AnsweredResult&)> take);
     std::int16_t highestVersion(std::int16_t apiKey) const;  // -1: none, or ApiVersions was not asked
-    tl::expected<NodeRef, TransportError> wholeBody(const AnsweredResult& result) const;
+    std::expected<NodeRef, TransportError> wholeBody(const AnsweredResult& result) const;
 
     std::vector<Endpoint> m_addresses;
     std::size_t m_at = 0;
@@ -59,7 +59,7 @@ private:
     bool m_usesTls = false;
     std::shared_ptr<const BrokerVersions> m_versions;
     std::optional<MetadataFailure> m_metadataFailure;
-    tl::expected<Found, TransportError> m_outcome;
+    std::expected<Found, TransportError> m_outcome;
 };
 
 }  // namespace brokerscope

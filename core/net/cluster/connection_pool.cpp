@@ -107,7 +107,7 @@ void ConnectionPool::watchDialling(const Endpoint& endpoint, Connection* connect
         if (attempt != nullptr && attempt->isDialling()) {
             const auto slow =
                 failure(MessageId::TimedOut, {"connecting to " + endpoint.toString(), std::to_string(kAfter.count())});
-            m_settings.identity->noteFailure(endpoint, slow.value(), true);
+            m_settings.identity->noteFailure(endpoint, slow.error(), true);
         }
         if (const auto problems = m_settings.identity->problems();
             m_settings.onUnusableBroker && problems.contains(endpoint)) {
@@ -144,7 +144,7 @@ void ConnectionPool::follow(const Endpoint& endpoint, Connection* connection) {
         exchangeFinished(exchange);
     });
     connect(connection, &Connection::notSent, this, [this, endpoint](quint64 token, const TransportError& error) {
-        answer(token, tl::unexpected(explained(endpoint, error)));
+        answer(token, std::unexpected(explained(endpoint, error)));
     });
     connect(connection, &Connection::ended, this, [this, endpoint, connection](const TransportError& error) {
         connectionEnded(endpoint, connection, explained(endpoint, error));
@@ -215,7 +215,7 @@ void ConnectionPool::connectionEnded(const Endpoint& endpoint, Connection* conne
     std::erase(m_left, connection);
     connection->deleteLater();
     for (const Prepared& callback : waiting) {
-        callback(tl::unexpected(error));
+        callback(std::unexpected(error));
     }
 }
 

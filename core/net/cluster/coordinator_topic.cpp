@@ -61,8 +61,8 @@ std::string topicMadeBy(const SchemaRegistry& registry, const ClusterSnapshot* s
 Error lookUpRefused(const std::string& topic, bool isReadOnly, const std::string& api, bool mayExist) {
     const std::string effect = fmt::format(
         "would create {}{}", topic, mayExist ? " unless it exists (this user is not authorised to describe it)" : "");
-    return isReadOnly ? failure(MessageId::ReadOnlyRefused, {fmt::format("{}, which {},", api, effect)}).value()
-                      : failure(MessageId::ChangeNotAllowed, {fmt::format("{} {}", api, effect)}).value();
+    return isReadOnly ? failure(MessageId::ReadOnlyRefused, {fmt::format("{}, which {},", api, effect)}).error()
+                      : failure(MessageId::ChangeNotAllowed, {fmt::format("{} {}", api, effect)}).error();
 }
 
 }  // namespace brokerscope

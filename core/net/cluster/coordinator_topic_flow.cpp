@@ -37,7 +37,7 @@ void CoordinatorTopicFlow::begin() {
              .apiKey = api_key::kMetadata,
              .body = body,
              .take = std::bind_front(&CoordinatorTopicFlow::metadataReceived, this),
-             .fail = [this](const TransportError& error, bool) { m_outcome = tl::unexpected(error.error); },
+             .fail = [this](const TransportError& error, bool) { m_outcome = std::unexpected(error.error); },
              .unnegotiatedVersion = kUnnegotiatedMetadata});
 }
 
@@ -49,7 +49,7 @@ void CoordinatorTopicFlow::metadataReceived(const Exchange& exchange) {
         return;
     }
     const bool isHidden = topic != nullptr && topic->errorCode == error_code::kTopicAuthorizationFailed;
-    m_outcome = tl::unexpected(lookUpRefused(name, m_isReadOnly, m_lookUp.api, isHidden));
+    m_outcome = std::unexpected(lookUpRefused(name, m_isReadOnly, m_lookUp.api, isHidden));
     if (!isOf(RouteTarget::ShareCoordinator) && !m_lookUp.keys.empty()) {
         for (const BrokerInfo& broker : snapshot.brokers) {
             describeKeys(broker.endpoint);

@@ -35,8 +35,8 @@ struct Done {};  // no call follows, whatever is still under way
 using FlowStep = std::variant<flow_step::Prepare, flow_step::Ask, flow_step::Wake, flow_step::Done>;
 using FlowSteps = std::vector<FlowStep>;
 
-using PreparedResult = tl::expected<std::shared_ptr<const BrokerVersions>, TransportError>;  // null: not asked
-using AnsweredResult = tl::expected<std::shared_ptr<const Exchange>, TransportError>;
+using PreparedResult = std::expected<std::shared_ptr<const BrokerVersions>, TransportError>;  // null: not asked
+using AnsweredResult = std::expected<std::shared_ptr<const Exchange>, TransportError>;
 
 // A conversation with a cluster, as a state machine without sockets and clocks: each call gives the steps that follow
 // from it, which a FlowDriver performs. The exchange of an answer may itself hold a failure instead of a response, or

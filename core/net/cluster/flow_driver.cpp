@@ -55,7 +55,7 @@ void FlowDriver::perform(const flow_step::Ask& step) {
     const auto frame = makeRequestFrame(
         m_pool.registry(), {step.apiKey, step.version, settings.clientId, nullptr, &step.body}, settings.schemas);
     if (!frame) {
-        const AnsweredResult unsent = tl::unexpected(TransportError{frame.error(), std::nullopt});
+        const AnsweredResult unsent = std::unexpected(TransportError{frame.error(), std::nullopt});
         QTimer::singleShot(0, &m_pool, [take, unsent] { take(unsent); });
         return;
     }

@@ -51,7 +51,7 @@ LookupFlow::LookupFlow(FlowContext context, Options options, RequestTarget targe
     : RequestFlow(std::move(context))
     , m_options(std::move(options))
     , m_target(std::move(target))
-    , m_outcome(tl::unexpected(
+    , m_outcome(std::unexpected(
           TransportError{{MessageId::NoBroker, {m_target.describe()}, std::nullopt, {}}, std::nullopt})) {}
 
 const CoordinatorFacts* LookupFlow::coordinator() const {
@@ -101,7 +101,7 @@ void LookupFlow::unknown(const std::string& why) {
     if (m_options.mayFallBack) {
         return foundAt(m_context.home, target + " is unknown (" + why + "): any broker");
     }
-    m_outcome = tl::unexpected(
+    m_outcome = std::unexpected(
         TransportError{{MessageId::NoBroker, {target + " (" + why + ')'}, std::nullopt, {}}, std::nullopt});
 }
 
@@ -109,7 +109,7 @@ void LookupFlow::failed(const TransportError& error, bool isOfBody) {
     if (isOfBody) {
         return unknown(error.error.text());
     }
-    m_outcome = tl::unexpected(error);
+    m_outcome = std::unexpected(error);
 }
 
 void LookupFlow::brokerWithId(std::int32_t id, std::string sentence) {

@@ -37,7 +37,7 @@ public:
     std::optional<CoordinatorLookUp> coordinatorLookUp() const;
 
     // After Done. Errors: NoBroker, or why the question was not answered.
-    const tl::expected<ResolvedTarget, TransportError>& outcome() const { return m_outcome; }
+    const std::expected<ResolvedTarget, TransportError>& outcome() const { return m_outcome; }
 
 private:
     void begin() override;
@@ -58,7 +58,7 @@ private:
 
     Options m_options;
     RequestTarget m_target;
-    tl::expected<ResolvedTarget, TransportError> m_outcome;
+    std::expected<ResolvedTarget, TransportError> m_outcome;
 };
 
 }  // namespace brokerscope

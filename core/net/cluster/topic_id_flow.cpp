@@ -14,7 +14,7 @@ void TopicIdFlow::begin() {
     };
     const auto fail = [this](const TransportError& error, bool isOfBody) {
         if (!isOfBody) {
-            m_outcome = tl::unexpected(error.error);
+            m_outcome = std::unexpected(error.error);
         }
     };
     request({.broker = m_context.home, .apiKey = api_key::kMetadata, .body = body, .take = take, .fail = fail});

@@ -154,12 +154,12 @@ Result<FetchAnswer> readFetchAnswer(const SchemaRegistry& registry, int version,
                                     const SchemaChoice& choice, const Limits& limits) {
     const auto headerVersion = registry.responseHeaderVersion(api_key::kFetch, version, choice);
     if (!headerVersion) {
-        return tl::unexpected(headerVersion.error());
+        return std::unexpected(headerVersion.error());
     }
     const auto header = registry.responseHeader(*headerVersion);
     const auto body = registry.response(api_key::kFetch, version, choice);
     if (!header || !body) {
-        return tl::unexpected(header ? body.error() : header.error());
+        return std::unexpected(header ? body.error() : header.error());
     }
     FetchAnswer answer;
     FetchAnswerSink sink(frame, answer);
@@ -169,7 +169,7 @@ Result<FetchAnswer> readFetchAnswer(const SchemaRegistry& registry, int version,
         walk.readStruct(*layout->root, nullptr, at, 0);
         at = walk.reader().at();
         if (walk.failed() || sink.failure) {
-            return tl::unexpected(
+            return std::unexpected(
                 sink.failure.value_or(Error{MessageId::TruncatedValue, {"1", "0"}, std::nullopt, {}}));
         }
     }

@@ -39,7 +39,7 @@ ConnectionSecurity::PendingMechanism ConnectionSecurity::newMechanism(const std:
         [this, host, timeout]() -> Result<std::unique_ptr<SaslMechanism>> {
             auto created = createMechanism(host, timeout);
             if (!created) {
-                return tl::unexpected(redacted(created.error(), m_settings.sasl->provided));
+                return std::unexpected(redacted(created.error(), m_settings.sasl->provided));
             }
             return redacted(std::move(*created), m_settings.sasl->provided);
         });
@@ -64,7 +64,7 @@ Result<std::unique_ptr<SaslMechanism>> ConnectionSecurity::createMechanism(const
     }
     if (sasl.kind == SaslKind::AwsMskIam) {
         return awsRegion(sasl.aws.region, host).and_then([&](const std::string& region) {
-            return obtainAwsCredentials(sasl.aws, wait).map([&](const AwsCredentials& credentials) {
+            return obtainAwsCredentials(sasl.aws, wait).transform([&](const AwsCredentials& credentials) {
                 return mskIamMechanism(credentials, region, host, QDateTime::currentMSecsSinceEpoch());
             });
         });
@@ -80,7 +80,7 @@ Result<std::unique_ptr<SaslMechanism>> ConnectionSecurity::createMechanism(const
     if (QDateTime::currentMSecsSinceEpoch() >= m_reuseTokenUntilMs) {
         auto token = obtainBearerToken(sasl, host, wait);
         if (!token) {
-            return tl::unexpected(token.error());
+            return std::unexpected(token.error());
         }
         m_token = std::move(*token);
         const std::int64_t now = QDateTime::currentMSecsSinceEpoch();

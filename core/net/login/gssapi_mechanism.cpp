@@ -35,7 +35,7 @@ public:
         return importName(m_service, kHostBasedService, m_target)
             .and_then([&] { return acquireCredentials(settings); })
             .and_then([this] { return advance({}); })
-            .map([this](SaslToken token) { m_first = std::move(token); });
+            .transform([this](SaslToken token) { m_first = std::move(token); });
     }
 
     SaslToken first() override { return m_first; }
@@ -45,14 +45,14 @@ public:
             return std::nullopt;
         }
         auto token = m_isEstablished ? chooseNoLayer(std::string(challenge)) : advance(std::string(challenge));
-        return token.map([](const SaslToken& next) { return std::optional(next); });
+        return token.transform([](const SaslToken& next) { return std::optional(next); });
     }
 
     Error explainRefusal(const std::string& refusal) const override {
         return securityError(MessageId::Kerberos,
                              fmt::format("The Kerberos ticket for {} was rejected: {}", m_service, refusal),
                              "Check the broker's keytab, its principal-to-local rules and both clocks.")
-            .value();
+            .error();
     }
 
     StepDetails tokenDetails() const override { return {{"source", "Kerberos"}, {"service", m_service}}; }
@@ -108,7 +108,7 @@ private:
                                  kMutualWithIntegrity, 0, nullptr, &in, nullptr, &out, nullptr, nullptr);
         m_isEstablished = major == 0;
         const std::string token = m_gss.take(out);
-        return check(major).map([&token] { return SaslToken::withSecret({}, token); });
+        return check(major).transform([&token] { return SaslToken::withSecret({}, token); });
     }
 
     // offer, choice = layers:u8 maxBytes:u24; bit 1 is "no security layer", the only one that Kafka has.
@@ -122,7 +122,7 @@ private:
                 in = gssBuffer(choice);
                 return check(m_gss.wrap(&m_minor, m_context, 0, 0, &in, nullptr, &out));
             })
-            .map([&] {
+            .transform([&] {
                 SaslToken token = SaslToken::withSecret({}, m_gss.take(out));
                 token.isUnanswered = m_isLayerChosen = true;
                 return token;
@@ -146,11 +146,11 @@ private:
 Result<std::unique_ptr<SaslMechanism>> gssapiMechanism(const KerberosSettings& settings, const std::string& host) {
     const auto& library = gss::systemLibrary();
     if (!library) {
-        return tl::unexpected(library.error());
+        return std::unexpected(library.error());
     }
     auto mechanism = std::make_unique<GssapiMechanism>(*library, settings.service + '@' + host);
     if (const auto ticket = mechanism->obtainTicket(settings); !ticket) {
-        return tl::unexpected(ticket.error());
+        return std::unexpected(ticket.error());
     }
     return mechanism;
 }

@@ -95,7 +95,7 @@ Result<TokenResponse> postTokenRequest(const OAuthSettings& oauth, const TokenWa
     QNetworkRequest request = tokenRequest(oauth);
     TokenEndpointTrust trust;
     if (const auto prepared = trust.prepare(request, oauth); !prepared) {
-        return tl::unexpected(prepared.error());
+        return std::unexpected(prepared.error());
     }
     QByteArray form = "grant_type=client_credentials";
     for (const auto& [field, value] : {std::pair{"&scope=", oauth.scope}, {"&audience=", oauth.audience}}) {
@@ -141,7 +141,7 @@ Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string&
     constexpr int kHttpCreated = 201;
     const auto response = postWithRetries(oauth, wait);
     if (!response) {
-        return tl::unexpected(response.error());
+        return std::unexpected(response.error());
     }
     const QJsonObject& body = response->body;
     const QString accessToken = body[u"access_token"].toString();
@@ -149,7 +149,7 @@ Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string&
     std::string problem = response->problem;
     if (problem.empty() && (response->status == kHttpOk || response->status == kHttpCreated) && !text.isEmpty()) {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        return BearerToken::of(text.toStdString(), shown, now).map([&](BearerToken token) {
+        return BearerToken::of(text.toStdString(), shown, now).transform([&](BearerToken token) {
             if (const int seconds = body[u"expires_in"].toInt(); !token.expiresAtMs && seconds > 0) {
                 token.expiresAtMs = now + qint64{seconds} * 1000;
             }
@@ -195,7 +195,7 @@ Result<BearerToken> obtainBearerToken(const SaslSettings& settings, const std::s
     };
     if (oauth.isAwsIam) {
         return awsRegion(settings.aws.region, host).and_then([&](const std::string& region) {
-            return obtainAwsCredentials(settings.aws, wait).map([&](const AwsCredentials& credentials) {
+            return obtainAwsCredentials(settings.aws, wait).transform([&](const AwsCredentials& credentials) {
                 return mskIamBearerToken(credentials, region, QDateTime::currentMSecsSinceEpoch());
             });
         });
@@ -214,7 +214,7 @@ Result<BearerToken> obtainBearerToken(const SaslSettings& settings, const std::s
     const std::string shown = isProvided ? "sasl.oauthbearer.token.endpoint.url" : location;
     if (isFile) {
         return readSecurityFile(location)
-            .map_error([&](const Error& error) {
+            .transform_error([&](const Error& error) {
                 return redacted(error, {{location, shown}});
             })
             .and_then(asToken(shown));

@@ -120,7 +120,7 @@ Result<void> AvroSchema::add(std::string_view text, const Limits& limits) {
     deeper.depth = 4 * std::min(limits.depth, Limits().depth);
     return parseJson(text, deeper, {.isExact = true, .ignoresComments = true})
         .and_then([this](JsonValue json) { return parse(m_texts.emplace_back(std::move(json)), {}); })
-        .map([this](const AvroType* type) { m_root = type; });
+        .transform([this](const AvroType* type) { m_root = type; });
 }
 
 AvroNames AvroSchema::namesOf(std::string_view text, const Limits& limits) {
@@ -181,14 +181,14 @@ Result<const AvroType*> AvroSchema::parse(const JsonValue& json, const std::stri
     Result<void> read;
     if (kind >= AvroKind::Array) {
         const JsonValue* items = findMember(json, kind == AvroKind::Array ? "items" : "values");
-        read = (items != nullptr ? parse(*items, space) : named({}, {})).map([&](const AvroType* item) {
+        read = (items != nullptr ? parse(*items, space) : named({}, {})).transform([&](const AvroType* item) {
             type.items = {item};
         });
     } else if (kind >= AvroKind::Record) {
         read = define(type, json, space);
     }
     readLogicalType(type, json);
-    return read.map([&type] { return &std::as_const(type); });
+    return read.transform([&type] { return &std::as_const(type); });
 }
 
 Result<void> AvroSchema::define(AvroType& type, const JsonValue& json, std::string space) {

@@ -27,7 +27,7 @@ Result<const JsonValue*> JsonLineReader::read(std::string_view text) {
     if (readByWalking(text)) {
         return &m_value;
     }
-    return parseJson(text, m_limits).map([this](JsonValue&& value) -> const JsonValue* {
+    return parseJson(text, m_limits).transform([this](JsonValue&& value) -> const JsonValue* {
         m_value = std::move(value);
         return &m_value;
     });
@@ -96,7 +96,9 @@ bool JsonLineReader::convertScalar(const PayloadNode& node, JsonValue& value) co
     if (integer.ec == std::errc() && integer.ptr == end) {
         return true;
     }
-    return parseJson(token, m_limits).map([&value](JsonValue&& number) { value = std::move(number); }).has_value();
+    return parseJson(token, m_limits)
+        .transform([&value](JsonValue&& number) { value = std::move(number); })
+        .has_value();
 }
 
 }  // namespace brokerscope

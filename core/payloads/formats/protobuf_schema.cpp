@@ -141,7 +141,7 @@ Result<void> ProtobufSchema::add(const std::string& name, std::string_view text)
     pb::FileDescriptorProto file;
     const auto implied = parseProto(text, file);
     if (!implied) {
-        return tl::unexpected(implied.error());
+        return std::unexpected(implied.error());
     }
     m_impliedEntries.insert(implied->begin(), implied->end());
     file.set_name(name);

@@ -23,8 +23,9 @@ constexpr std::array<std::string_view, 7> kFetchOnlyMembers{"topic",   "partitio
 constexpr int kBatchMagic = 2;
 constexpr std::int64_t kMaxJsonTimestamp = INT64_MAX - 1;  // so that the difference from -1 fits
 
-tl::unexpected<Error> invalidMember(const std::string& path, const JsonMember& member, std::string expected) {
-    return tl::unexpected(Error{MessageId::InvalidValue, {path, member.name, std::move(expected)}, std::nullopt, path});
+std::unexpected<Error> invalidMember(const std::string& path, const JsonMember& member, std::string expected) {
+    return std::unexpected(
+        Error{MessageId::InvalidValue, {path, member.name, std::move(expected)}, std::nullopt, path});
 }
 
 // Where a value is in the JSON. The text is only needed for an error. Borrows its parent and its name.
@@ -76,7 +77,7 @@ Result<void> readJsonBytes(const JsonValue& json, RecordJsonForm form, const Rec
         return wrongType(path.text(), R"(a string, null or {"base64":…})", json);
     }
     const JsonValue& base64 = isWrapped ? object->front().value : json;
-    return scalarFromJson(FieldType::Bytes, base64, path.text()).map([&](DraftValue value) {
+    return scalarFromJson(FieldType::Bytes, base64, path.text()).transform([&](DraftValue value) {
         auto* decoded = std::get_if<ByteBuffer>(&value);
         bytes = decoded != nullptr ? std::optional(std::move(*decoded)) : std::nullopt;
     });
@@ -150,7 +151,7 @@ Result<void> readJsonRecordMember(const JsonMember& member, RecordJsonForm form,
         return readJsonHeaders(member.value, form, path.member(name), record.headers);
     }
     if (name == "timestamp" && !member.value.isNull()) {
-        return readJsonTimestamp(member.value, path.member(name)).map([&](auto ms) { record.timestampMs = ms; });
+        return readJsonTimestamp(member.value, path.member(name)).transform([&](auto ms) { record.timestampMs = ms; });
     }
     if (isFetched && (name == "masked" || name == "notRead")) {
         return invalidMember(path.text(), member,
@@ -175,7 +176,7 @@ Result<NewRecord> readJsonRecord(const JsonValue& json, RecordJsonForm form, con
             return invalidMember(path.text(), member, "allowed twice");
         }
         if (auto read = readJsonRecordMember(member, form, path, isLine, record); !read) {
-            return tl::unexpected(std::move(read.error()));
+            return std::unexpected(std::move(read.error()));
         }
     }
     return record;
@@ -191,7 +192,7 @@ Result<ByteBuffer> batchOfJsonRecords(const JsonValue& json, const std::string& 
         const std::string at = fmt::format("{}[{}]", path, records.size());
         auto record = readJsonRecord(element, RecordJsonForm::Written, {at});
         if (!record) {
-            return tl::unexpected(std::move(record.error()));
+            return std::unexpected(std::move(record.error()));
         }
         if (magic < kBatchMagic && !record->headers.empty()) {
             return invalidMember(at, {"headers", {}}, "allowed before magic 2");
@@ -229,9 +230,10 @@ Result<void> setBatchField(ByteBuffer& batch, const JsonMember& member, const st
     };
     Result<void> read;
     if (const auto field = std::ranges::find(kFields, member.name, &Field::name); field != kFields.end()) {
-        read = integerFromJson(member.value, -1, field->max, path + '.' + member.name).map([&](std::int64_t value) {
-            write(field->at, field->size, static_cast<std::uint64_t>(value));
-        });
+        read =
+            integerFromJson(member.value, -1, field->max, path + '.' + member.name).transform([&](std::int64_t value) {
+                write(field->at, field->size, static_cast<std::uint64_t>(value));
+            });
     } else if (member.name == "transactional" && member.value.as<bool>() != nullptr) {
         write(22, 1, (batch[22] & ~0x10U) | (*member.value.as<bool>() ? 0x10U : 0U));
     } else if (member.name != "batch" && member.name != "compression" && member.name != "magic") {
@@ -268,7 +270,7 @@ Result<ByteBuffer> setMessageSetFields(ByteBuffer set, const JsonValue::Object& 
         if (member.name == "crc" && !set.empty()) {
             const auto crc = integerFromJson(member.value, -1, UINT32_MAX, path + ".crc");
             if (!crc) {
-                return tl::unexpected(crc.error());
+                return std::unexpected(crc.error());
             }
             ByteWriter::storeFixed(set.data() + BatchHeader::kLengthEnd, static_cast<std::uint64_t>(*crc),
                                    sizeof(std::uint32_t));
@@ -301,7 +303,7 @@ Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path,
     const auto compression = compressionOfJson(*members, isList, path);
     const auto magic = magicOfJson(*members, isList, path);
     if (!compression || !magic) {
-        return tl::unexpected(compression ? magic.error() : compression.error());
+        return std::unexpected(compression ? magic.error() : compression.error());
     }
     if (*magic < kBatchMagic) {
         return batchOfJsonRecords(inner, path + ".batch", defaultTime, *compression, static_cast<int>(*magic))
@@ -309,7 +311,7 @@ Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path,
     }
     std::optional<ByteBuffer> decoded;
     auto batch = isList ? batchOfJsonRecords(inner, path + ".batch", defaultTime, *compression)
-                        : readJsonBytes(inner, RecordJsonForm::Fetched, {path + ".batch"}, decoded).map([&] {
+                        : readJsonBytes(inner, RecordJsonForm::Fetched, {path + ".batch"}, decoded).transform([&] {
                               return decoded.value_or(ByteBuffer());
                           });
     if (BatchEntry entry; batch && (!BatchIterator(*batch).next(entry) || entry.kind != EntryKind::Batch ||
@@ -318,12 +320,12 @@ Result<ByteBuffer> recordsOfJson(const JsonValue& json, const std::string& path,
     }
     for (auto member = members->begin(); batch && member != members->end(); ++member) {
         if (auto set = setBatchField(*batch, *member, path); !set) {
-            return tl::unexpected(std::move(set.error()));
+            return std::unexpected(std::move(set.error()));
         }
     }
     // Every other member has recomputed it.
     if (const auto crc = std::ranges::find(*members, "crc", &JsonMember::name); batch && crc != members->end()) {
-        return setBatchField(*batch, *crc, path).map([&] { return std::move(*batch); });
+        return setBatchField(*batch, *crc, path).transform([&] { return std::move(*batch); });
     }
     return batch;
 }
@@ -365,18 +367,18 @@ Result<RecordLineKind> kindOfFetchedLine(const JsonValue& json) {
 Result<RecordLine> recordLineFromJson(const JsonValue& json, RecordJsonForm form) {
     const auto kind = form == RecordJsonForm::Fetched ? kindOfFetchedLine(json) : RecordLineKind::Record;
     if (kind != RecordLineKind::Record) {
-        return kind.map([](RecordLineKind other) { return RecordLine{.record = {}, .kind = other}; });
+        return kind.transform([](RecordLineKind other) { return RecordLine{.record = {}, .kind = other}; });
     }
     auto record = readJsonRecord(json, form, kLinePath, true);
     if (!record) {
-        return tl::unexpected(std::move(record.error()));
+        return std::unexpected(std::move(record.error()));
     }
     RecordLine line{std::move(*record)};
     if (const JsonValue* found = memberOfLine(json, "partition")) {
         if (const auto partition = readJsonInteger(*found, 0, INT32_MAX, kLinePath.member("partition"))) {
             line.partition = static_cast<std::int32_t>(*partition);
         } else if (form == RecordJsonForm::Written) {
-            return tl::unexpected(partition.error());
+            return std::unexpected(partition.error());
         }
     }
     if (memberOfLine(json, "offset") != nullptr) {

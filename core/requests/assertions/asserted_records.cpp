@@ -107,7 +107,7 @@ bool isRecordsPath(const FilterPath& path) {
 Result<NodeRef> assertedRecords(const NodeRef& response, const Limits& limits) {
     const auto batches = validBatches(response, limits);
     if (!batches) {
-        return tl::unexpected(batches.error());
+        return std::unexpected(batches.error());
     }
     ValueDraft draft = ValueDraft::fromDefaults(assertedRecordsLayout()->spec);
     RecordReader reader(limits);

@@ -132,11 +132,11 @@ Result<Expectation> ExpectationParser::parse() {
     skipSpaces();
     m_made.m_isSome = takeWord("some");
     if (auto done = readSubject(); !done) {
-        return tl::unexpected(std::move(done.error()));
+        return std::unexpected(std::move(done.error()));
     }
     skipSpaces();
     if (auto done = readOperator(); !done) {
-        return tl::unexpected(std::move(done.error()));
+        return std::unexpected(std::move(done.error()));
     }
     skipSpaces();
     if (!isAtEnd()) {
@@ -192,12 +192,12 @@ Result<void> ExpectationParser::readSubject() {
         return expectedAt(m_text, begin, kSubjectWanted);
     }
     if (!path) {
-        return tl::unexpected(movedBy(std::move(path.error()), begin, text.size()));
+        return std::unexpected(movedBy(std::move(path.error()), begin, text.size()));
     }
     m_made.m_path = std::move(*path);
     const auto known = checkedField(m_made.m_path, m_context);
     if (!known) {
-        return tl::unexpected(movedBy(known.error(), begin, text.size()));
+        return std::unexpected(movedBy(known.error(), begin, text.size()));
     }
     const FieldMeaning* meaning = *known != nullptr ? (*known)->meaning : nullptr;
     m_made.m_mayBeSecret = meaning != nullptr && (!meaning->secrets.empty() || meaning->secretUnlessDecoded);
@@ -300,7 +300,7 @@ Result<void> ExpectationParser::readValue(bool isList) {
     }
     auto literal = checked(FilterLiteral::make(text, isQuoted));
     if (!literal) {
-        return tl::unexpected(movedBy(std::move(literal.error()), begin, m_at - begin));
+        return std::unexpected(movedBy(std::move(literal.error()), begin, m_at - begin));
     }
     m_made.m_literals.push_back(std::move(*literal));
     return {};

@@ -44,9 +44,9 @@ std::string joinedPath(const std::string& folder, const std::string& name) {
 
 Result<std::string> readCollectionFile(const std::string& path, std::uint64_t maxBytes) {
     const auto source = FileByteSource::open(path);
-    const auto size = source ? (*source)->size() : tl::unexpected(source.error());
+    const auto size = source ? (*source)->size() : std::unexpected(source.error());
     if (!size) {
-        return tl::unexpected(size.error());
+        return std::unexpected(size.error());
     }
     if (*size > maxBytes) {
         return failure(MessageId::Other,
@@ -202,8 +202,8 @@ std::string Collection::environmentFile(const std::string& name) const {
     return (fs::path(m_environmentFolder) / (name + std::string(kEnvironmentExtension))).string();
 }
 
-tl::expected<std::string, FileRemark> Collection::addEnvironment(const std::string& name, VariableScope& scope,
-                                                                 const Limits& limits) const {
+std::expected<std::string, FileRemark> Collection::addEnvironment(const std::string& name, VariableScope& scope,
+                                                                  const Limits& limits) const {
     if (std::find(m_environments.begin(), m_environments.end(), name) == m_environments.end()) {
         const std::string nearest = nearestName(name, m_environments);
         const Error unknown{
@@ -211,16 +211,16 @@ tl::expected<std::string, FileRemark> Collection::addEnvironment(const std::stri
             {fmt::format("unknown environment \"{}\"{}", name, nearest.empty() ? "" : "; nearest: " + nearest)},
             {},
             {}};
-        return tl::unexpected(remarkOn(m_environmentFolder.empty() ? m_root : m_environmentFolder, {}, unknown));
+        return std::unexpected(remarkOn(m_environmentFolder.empty() ? m_root : m_environmentFolder, {}, unknown));
     }
     const std::string file = environmentFile(name);
     const auto text = readCollectionFile(file, m_mostBytes);
     if (!text) {
-        return tl::unexpected(remarkOn(file, {}, Error{text.error().id, text.error().arguments, {}, {}}));
+        return std::unexpected(remarkOn(file, {}, Error{text.error().id, text.error().arguments, {}, {}}));
     }
     const auto variables = readEnvironment(*text, limits);
     if (!variables) {
-        return tl::unexpected(remarkOn(file, *text, variables.error()));
+        return std::unexpected(remarkOn(file, *text, variables.error()));
     }
     for (const auto& [variable, value] : *variables) {
         scope.set(VariableLayer::Environment, variable, value);

@@ -60,8 +60,8 @@ public:
     const std::vector<std::string>& environments() const { return m_environments; }
     // Puts the variables of an environment into a scope, not yet settled. The text of its file, for remarks. An error
     // says what cannot be read, with the file; of an unknown name the nearest one.
-    tl::expected<std::string, FileRemark> addEnvironment(const std::string& name, VariableScope& scope,
-                                                         const Limits& limits) const;
+    std::expected<std::string, FileRemark> addEnvironment(const std::string& name, VariableScope& scope,
+                                                          const Limits& limits) const;
     // The file of an environment, for remarks.
     std::string environmentFile(const std::string& name) const;
 

@@ -43,7 +43,7 @@ Result<std::string> writeTemplate(const CollectionTemplate& chain, const std::st
                                : saveRequestFile(folder + '/' + name, *RequestFile::parse(text));
         if (!saved) {
             std::filesystem::remove_all(folder, code);
-            return tl::unexpected(saved.error());
+            return std::unexpected(saved.error());
         }
     }
     return folder + '/' + chain.files.front().first;

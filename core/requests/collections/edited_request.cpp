@@ -43,7 +43,7 @@ Result<NewRequestFile> EditedRequest::asSaved(const ComposedRequest& now, const 
     } else {
         auto file = RequestFile::parse(m_text);
         if (!file) {
-            return tl::unexpected<Error>(file.error());
+            return std::unexpected<Error>(file.error());
         }
         written.file = std::move(*file);
         written.lost = writeRequest(written.file, now, {&m_request, &m_scope}, registry);
@@ -59,12 +59,12 @@ Result<std::vector<std::string>> EditedRequest::save(const std::string& path, co
                                                      const SchemaRegistry& registry) {
     auto written = asSaved(now, assertions, registry);
     if (!written) {
-        return tl::unexpected<Error>(written.error());
+        return std::unexpected<Error>(written.error());
     }
     const std::string& text = written->file.text();
     const FileAccess access = revealsSecret(text, now, registry) ? FileAccess::OwnerOnly : FileAccess::Usual;
     if (const auto saved = saveRequestFile(path, written->file, access); !saved) {
-        return tl::unexpected<Error>(saved.error());
+        return std::unexpected<Error>(saved.error());
     }
     m_path = path;
     m_text = text;

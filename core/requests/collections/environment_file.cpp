@@ -13,7 +13,7 @@ Result<std::vector<std::pair<std::string, VariableValue>>> readEnvironment(const
                                                                            const Limits& limits) {
     const auto json = CommentedJson::parse(text, limits);
     if (!json) {
-        return tl::unexpected(json.error());
+        return std::unexpected(json.error());
     }
     const JsonPart& root = json->root();
     if (root.kind != JsonPart::Kind::Object) {

@@ -72,7 +72,7 @@ Result<Expectation> parseAssertion(std::string_view text, int apiKey, const Vari
                                    const SchemaRegistry& registry) {
     const auto expanded = expandText(text, lookUpIn(variables));
     if (!expanded) {
-        return tl::unexpected(expanded.error());
+        return std::unexpected(expanded.error());
     }
     if (!expanded->pending.empty()) {
         return failure(MessageId::Other, {fmt::format("the variable {} has no value yet", expanded->pending)});

@@ -54,7 +54,7 @@ Result<void> FileChange::undo() const {
 Result<void> FileChange::makeAgain() const {
     auto output = OutputFile::toFile(m_path);
     if (!output) {
-        return tl::unexpected<Error>(output.error());
+        return std::unexpected<Error>(output.error());
     }
     output->makePrivate();
     const auto written = output->write(*m_before->text).and_then([&output] { return output->finish(); });

@@ -9,7 +9,7 @@
 namespace brokerscope {
 namespace {
 
-tl::unexpected<Error> unwritable(const std::string& path, std::string reason) {
+std::unexpected<Error> unwritable(const std::string& path, std::string reason) {
     return failure(MessageId::FileUnwritable, {path, std::move(reason)});
 }
 

@@ -90,7 +90,7 @@ Result<std::optional<ValueDraft>> headerDraft(const RequestPlan& plan, const Pla
     if (!plan.header) {
         return std::nullopt;
     }
-    return requestHeaderDraft(context, *plan.header, plan.headerVersion).map([](ValueDraft draft) {
+    return requestHeaderDraft(context, *plan.header, plan.headerVersion).transform([](ValueDraft draft) {
         return std::optional(std::move(draft));
     });
 }
@@ -102,11 +102,11 @@ Result<std::optional<ValueDraft>> draftOfBody(const RequestFile& file, const Req
     }
     const auto layout = context.registry->request(*plan.apiKey, version, context.choice);
     if (!layout) {
-        return tl::unexpected<Error>(layout.error());
+        return std::unexpected<Error>(layout.error());
     }
     auto draft = bodyDraft(file, (*layout)->spec, scope, context.limits);
     if (!draft) {
-        return tl::unexpected<Error>(draft.error());
+        return std::unexpected<Error>(draft.error());
     }
     return std::optional(std::move(draft->draft));
 }
@@ -117,13 +117,13 @@ std::string StandIn::text() const {
     return "{{" + name + "}}";
 }
 
-tl::expected<OpenedRequestFile, std::vector<FileRemark>>
+std::expected<OpenedRequestFile, std::vector<FileRemark>>
 openRequestFile(const CollectedChain& chain, std::size_t index, VariableScope scope, const PlanContext& context,
                 const std::function<int(int apiKey)>& usualVersion) {
     const CollectedRequest& request = chain.requests[index];
     const RequestFile& file = request.content;
     const auto refused = [&](const Error& error) {
-        return tl::unexpected<Remarks>({remarkOn(request.file, file.text(), error)});
+        return std::unexpected<Remarks>({remarkOn(request.file, file.text(), error)});
     };
     std::vector<StandIn> standIns = standInsFor(chain, index, scope, context);
     PlanContext reading = context;
@@ -134,7 +134,7 @@ openRequestFile(const CollectedChain& chain, std::size_t index, VariableScope sc
         remarks.push_back(remarkOn(request.file, file.text(), remark));
     }
     if (plan.hasErrors()) {
-        return tl::unexpected<Remarks>(std::move(remarks));
+        return std::unexpected<Remarks>(std::move(remarks));
     }
     OpenedRequestFile opened{{}, {}, std::move(standIns), std::move(remarks)};
     opened.request.apiKey = plan.apiKey.value_or(-1);

@@ -34,7 +34,7 @@ struct OpenedRequestFile {
 // Reads a request of a chain with the variables of a settled scope. `usualVersion` tells the version that "highest"
 // stands for. A target that is a stand-in becomes "auto". Errors: what is wrong in the file, each with its place; those
 // of the variables that have no value are none.
-tl::expected<OpenedRequestFile, std::vector<FileRemark>>
+std::expected<OpenedRequestFile, std::vector<FileRemark>>
 openRequestFile(const CollectedChain& chain, std::size_t index, VariableScope scope, const PlanContext& context,
                 const std::function<int(int apiKey)>& usualVersion);
 

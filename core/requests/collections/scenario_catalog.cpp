@@ -29,7 +29,7 @@ bool isScenarioNamed(const Scenario& scenario, const std::string& name) {
     return equalIgnoringCase(name, scenario.name) || equalIgnoringCase(name, scenario.area);
 }
 
-tl::unexpected<Error> unknownScenario(const std::string& name) {
+std::unexpected<Error> unknownScenario(const std::string& name) {
     std::vector<std::string> known;
     for (const Scenario& scenario : allScenarios()) {
         known.insert(known.end(), {scenario.name, scenario.area});

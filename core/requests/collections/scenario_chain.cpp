@@ -126,7 +126,7 @@ class ScenarioWriter {
 public:
     ScenarioWriter(const Scenario& scenario, const ScenarioTarget& target) : m_scenario(scenario), m_target(target) {}
 
-    tl::expected<ScenarioChain, std::string> write() {
+    std::expected<ScenarioChain, std::string> write() {
         const StepJson definition = StepJson::parse(m_scenario.definition);
         addAll(definition.value("given", StepJson()), StepRole::Setup);
         addAll(definition.at("test"), StepRole::Test);
@@ -137,7 +137,7 @@ public:
             }
         }
         if (!m_missing.empty()) {
-            return tl::unexpected(m_missing);
+            return std::unexpected(m_missing);
         }
         addAll(StepJson(m_cleanup), StepRole::Cleanup);
         m_written.missingForCleanup = m_missing;
@@ -220,7 +220,7 @@ private:
 
 }  // namespace
 
-tl::expected<ScenarioChain, std::string> scenarioChain(const Scenario& scenario, const ScenarioTarget& target) {
+std::expected<ScenarioChain, std::string> scenarioChain(const Scenario& scenario, const ScenarioTarget& target) {
     return ScenarioWriter(scenario, target).write();
 }
 

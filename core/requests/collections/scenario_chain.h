@@ -41,7 +41,7 @@ struct ScenarioChain {
 
 // The error names the API, version or feature that the target lacks. A cleanup request that it lacks is left out.
 // resources/scenarios/README.md describes the definitions. Any thread.
-tl::expected<ScenarioChain, std::string> scenarioChain(const Scenario& scenario, const ScenarioTarget& target);
+std::expected<ScenarioChain, std::string> scenarioChain(const Scenario& scenario, const ScenarioTarget& target);
 
 // Of its topic and group, with the variable runId.
 std::string ownNameOf(const Scenario& scenario);

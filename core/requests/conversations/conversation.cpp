@@ -262,7 +262,7 @@ Result<ConversationRequest> Conversation::request(const std::string& step, const
     const std::string api = row.at("api");
     const auto spec = registry.spec(api + "Request");
     if (!spec) {
-        return tl::unexpected(spec.error());
+        return std::unexpected(spec.error());
     }
     ConversationRequest request{(*spec)->apiKey.value_or(-1), -1, {}, {}, row.value("routine", false)};
     const auto earlier = m_requests.find(api);
@@ -278,7 +278,7 @@ Result<ConversationRequest> Conversation::request(const std::string& step, const
             keepFieldsOfVersion(body, layout->spec->root, request.version);
             return editableBodyFromJson(layout->spec, conversationText(body));
         })
-        .map([&](DraftWithRemarks read) {
+        .transform([&](DraftWithRemarks read) {
             request.body = std::move(read.draft);
             return std::move(request);
         });

@@ -62,7 +62,9 @@ Result<AssignorGroup> joinedGroup(const ConversationTurn& turn) {
             }
         }
     }
-    return checkAssignorLimits(group.members.size(), group.topics.size(), partitions).map([&group] { return group; });
+    return checkAssignorLimits(group.members.size(), group.topics.size(), partitions).transform([&group] {
+        return group;
+    });
 }
 
 void readPosition(CarriedPartition& partition, std::string_view what, const NodeRef& node, const std::string& api) {

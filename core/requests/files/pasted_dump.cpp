@@ -24,7 +24,7 @@ DumpShape shapeOf(Notation notation) {
 }  // namespace
 
 Result<PastedDump> readDump(std::string_view text, const Limits& limits) {
-    return readNotation(text, limits).map([](NotationReadings readings) {
+    return readNotation(text, limits).transform([](NotationReadings readings) {
         return PastedDump{shapeOf(readings.front().notation), std::move(readings.front().bytes)};
     });
 }

@@ -30,7 +30,7 @@ bool isWholeRequest(const SchemaRegistry& registry, const ByteBuffer& frame, con
 Result<PastedRequest> requestOfDump(const SchemaRegistry& registry, Result<PastedDump> dump, const Limits& limits) {
     static constexpr std::array kShapeNames{"hex", "a hex dump", "an array of bytes", "a bytes literal", "base64"};
     if (!dump) {
-        return tl::unexpected(dump.error());
+        return std::unexpected(dump.error());
     }
     if (dump->bytes.empty()) {
         return failure(MessageId::Other, {"the text is empty"});
@@ -85,7 +85,7 @@ public:
         m_taken = std::move(taken);
         auto read = bodyFromJson(spec, rewritten(&spec->root, part, {}), limits);
         if (!read) {
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
         }
         for (const Diagnostic& note : read->diagnostics) {
             m_remarks.insert(note.path + ": " + note.text());
@@ -223,7 +223,7 @@ Result<PastedRequest> requestOfJson(const SchemaRegistry& registry, const Commen
         return foreign.draft(layout->spec, *parts.body, {parts.apiKey, parts.version}, limits);
     });
     if (!body) {
-        return tl::unexpected(body.error());
+        return std::unexpected(body.error());
     }
     if (foreign.isAllForeign()) {
         return failure(MessageId::Other,

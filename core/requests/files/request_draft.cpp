@@ -29,9 +29,9 @@ Result<DraftWithRemarks> readFileBody(const RequestFile& file, std::shared_ptr<c
     }
     const std::size_t size = file.body().size();
     const auto json = CommentedJson::parse(std::string(file.body()), limits);
-    const auto expanded = json ? expandJson(*json, lookUpIn(scope)) : tl::unexpected(json.error());
+    const auto expanded = json ? expandJson(*json, lookUpIn(scope)) : std::unexpected(json.error());
     if (!expanded) {
-        return tl::unexpected(movedBy(expanded.error(), file.bodyBegin(), size));
+        return std::unexpected(movedBy(expanded.error(), file.bodyBegin(), size));
     }
     auto draft = read(std::move(spec), expanded->text, limits);
     if (!draft) {

@@ -34,7 +34,7 @@ Result<RequestFile> RequestFile::parse(std::string text) {
         return errorAt(*invalid, *invalid + 1, MessageId::InvalidUtf8, {std::to_string(*invalid)});
     }
     if (auto read = file.read(); !read) {
-        return tl::unexpected(std::move(read.error()));
+        return std::unexpected(std::move(read.error()));
     }
     return file;
 }

@@ -284,7 +284,7 @@ Result<void> RequestHeaders::readName(const std::string& value) {
 Result<void> RequestHeaders::readApi(const std::string& value) {
     const auto key = requestNamed(*m_context.registry, m_context.choice, value, "api");
     if (!key) {
-        return tl::unexpected(key.error());
+        return std::unexpected(key.error());
     }
     m_plan.apiKey = *key;
     m_plan.apiName = apiNameOf(*key);
@@ -307,13 +307,13 @@ Result<void> RequestHeaders::readHeaderVersion(const std::string& value) {
     if (!version) {
         return failure(MessageId::InvalidValue, {"header.version", value, "a version"});
     }
-    return requestHeaderSpec(m_context, version).map([&](const auto&) { m_plan.headerVersion = version; });
+    return requestHeaderSpec(m_context, version).transform([&](const auto&) { m_plan.headerVersion = version; });
 }
 
 Result<void> RequestHeaders::readTarget(const std::string& value) {
     m_plan.target = value;
     const auto wrong = m_context.checkTarget ? m_context.checkTarget(value) : std::nullopt;
-    return wrong ? tl::unexpected(*wrong) : Result<void>();
+    return wrong ? std::unexpected(*wrong) : Result<void>();
 }
 
 Result<void> RequestHeaders::readClientId(const std::string& value) {
@@ -323,7 +323,7 @@ Result<void> RequestHeaders::readClientId(const std::string& value) {
 Result<void> RequestHeaders::readRaw(const std::string& value) {
     auto bytes = fromHex(value);
     if (!bytes) {
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     }
     if (bytes->empty()) {
         return failure(MessageId::Other, {"\"raw\" has no bytes to send"});
@@ -343,11 +343,11 @@ Result<void> RequestHeaders::readRaw(const std::string& value) {
 }
 
 Result<void> RequestHeaders::readPieces(const std::string& value) {
-    return WritePace::parse(value, "pieces").map([this](const WritePace& pace) { m_plan.delivery.pace = pace; });
+    return WritePace::parse(value, "pieces").transform([this](const WritePace& pace) { m_plan.delivery.pace = pace; });
 }
 
 Result<void> RequestHeaders::readNegotiation(const std::string& value) {
-    return checkChoice("negotiation", value, "yes", "no").map([&] {
+    return checkChoice("negotiation", value, "yes", "no").transform([&] {
         m_plan.delivery.skipsApiVersions = value == "no";
     });
 }
@@ -355,7 +355,7 @@ Result<void> RequestHeaders::readNegotiation(const std::string& value) {
 Result<void> RequestHeaders::readExpectation(const std::string& value) {
     auto expectation = Expectation::parse(value, m_conditions);
     if (!expectation) {
-        return tl::unexpected(std::move(expectation.error()));
+        return std::unexpected(std::move(expectation.error()));
     }
     m_plan.expectations.push_back(std::move(*expectation));
     return {};
@@ -374,7 +374,7 @@ Result<void> RequestHeaders::readVariable(const std::string& value) {
         return expectedAt(value, pathAt, "a path starting with response., request. or header.");
     }
     if (const auto known = checkedField(*path, m_conditions); !known) {
-        return tl::unexpected(movedBy(known.error(), pathAt, text.size()));
+        return std::unexpected(movedBy(known.error(), pathAt, text.size()));
     }
     m_plan.variables.push_back({name, std::move(*path)});
     return {};
@@ -402,18 +402,18 @@ Result<void> RequestHeaders::readRetry(const std::string& value) {
     auto condition =
         Expectation::parse(std::string_view(value).substr(kWhile.size(), forAt - kWhile.size()), m_conditions);
     if (!condition) {
-        return tl::unexpected(movedBy(condition.error(), kWhile.size(), forAt - kWhile.size()));
+        return std::unexpected(movedBy(condition.error(), kWhile.size(), forAt - kWhile.size()));
     }
     const auto forMs = duration(trimmed(std::string_view(value).substr(forAt + 3, timesEnd - forAt - 3)));
     if (!forMs) {
-        return tl::unexpected(forMs.error());
+        return std::unexpected(forMs.error());
     }
     RetryRule rule{std::move(*condition), *forMs};
     rule.isUntil = isUntil;
     if (timesEnd < value.size()) {
         const auto everyMs = duration(trimmed(std::string_view(value).substr(everyAt + 5)));
         if (!everyMs) {
-            return tl::unexpected(everyMs.error());
+            return std::unexpected(everyMs.error());
         }
         rule.everyMs = *everyMs;
     }
@@ -422,7 +422,9 @@ Result<void> RequestHeaders::readRetry(const std::string& value) {
 }
 
 Result<void> RequestHeaders::readOnFailure(const std::string& value) {
-    return checkChoice("on-failure", value, "stop", "continue").map([&] { m_plan.stopsOnFailure = value == "stop"; });
+    return checkChoice("on-failure", value, "stop", "continue").transform([&] {
+        m_plan.stopsOnFailure = value == "stop";
+    });
 }
 
 Result<void> RequestHeaders::readWhen(const std::string& value) {
@@ -443,11 +445,13 @@ Result<void> RequestHeaders::readWhen(const std::string& value) {
 }
 
 Result<void> RequestHeaders::readCleanup(const std::string& value) {
-    return checkChoice("cleanup", value, "yes", "no").map([&] { m_plan.isCleanup = value == "yes"; });
+    return checkChoice("cleanup", value, "yes", "no").transform([&] { m_plan.isCleanup = value == "yes"; });
 }
 
 Result<void> RequestHeaders::readConnection(const std::string& value) {
-    return checkChoice("connection", value, "shared", "own").map([&] { m_plan.hasOwnConnection = value == "own"; });
+    return checkChoice("connection", value, "shared", "own").transform([&] {
+        m_plan.hasOwnConnection = value == "own";
+    });
 }
 
 Result<void> RequestHeaders::readBackground(const std::string& value) {
@@ -477,7 +481,7 @@ Result<void> RequestHeaders::readHeaderField(const std::string& name, const std:
     }
     const auto draft = requestHeaderDraft(m_context, '{' + member + '}', m_plan.headerVersion);
     if (!draft) {
-        return tl::unexpected(draft.error());
+        return std::unexpected(draft.error());
     }
     if (const auto valid = refuseUnwritableNulls(draft->root); !valid) {
         const HeaderLine& at = *line(std::string(kHeaderFieldKeys) + name);

@@ -62,8 +62,8 @@ void planBody(const RequestFile& file, const VariableScope& scope, const PlanCon
     }
     plan.pending = plan.pending.empty() ? expansion->pending : plan.pending;
     plan.body = std::move(expansion->text);
-    const auto spec = plan.apiKey ? bodySpec(plan, context) : tl::unexpected(Error{});
-    const auto draft = spec ? bodyFromJson(*spec, *plan.body, context.limits) : tl::unexpected(spec.error());
+    const auto spec = plan.apiKey ? bodySpec(plan, context) : std::unexpected(Error{});
+    const auto draft = spec ? bodyFromJson(*spec, *plan.body, context.limits) : std::unexpected(spec.error());
     if (!spec) {
         return;
     }

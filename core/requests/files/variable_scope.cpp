@@ -29,7 +29,7 @@ public:
             Error error = expanded.error();
             error.path = error.path.empty() ? name : error.path;
             error.where = value->where;
-            return tl::unexpected(std::move(error));
+            return std::unexpected(std::move(error));
         }
         m_open.erase(name);
         m_done.insert(name);
@@ -41,11 +41,11 @@ private:
     Result<std::string> expandedValue(const VariableValue& value) {
         const auto json = CommentedJson::parse(*value.json, m_limits);
         if (!json) {
-            return tl::unexpected(json.error());
+            return std::unexpected(json.error());
         }
         auto expansion = expandJson(*json, [this](const std::string& name) { return lookUp(name); });
         if (!expansion) {
-            return tl::unexpected(std::move(expansion.error()));
+            return std::unexpected(std::move(expansion.error()));
         }
         m_bytes += expansion->text.size();
         return m_bytes <= m_limits.jsonInput ? std::move(expansion->text) : exceeded("jsonInput", m_bytes);
@@ -58,7 +58,7 @@ private:
 
     Result<const VariableValue*> lookUp(const std::string& name) {
         const VariableValue* value = m_scope.find(name);
-        return value != nullptr ? settled(name) : tl::unexpected(unknownVariable(name, m_scope.names()));
+        return value != nullptr ? settled(name) : std::unexpected(unknownVariable(name, m_scope.names()));
     }
 
     VariableScope& m_scope;
@@ -122,7 +122,7 @@ std::vector<std::string> VariableScope::names() const {
     return {names.begin(), names.end()};
 }
 
-tl::expected<void, UnsettledVariable> VariableScope::settle(const Limits& limits) {
+std::expected<void, UnsettledVariable> VariableScope::settle(const Limits& limits) {
     VariableSettler settler(*this, limits);
     for (const VariableLayer which : {VariableLayer::Environment, VariableLayer::CommandLine}) {
         std::vector<std::string> names;
@@ -131,7 +131,7 @@ tl::expected<void, UnsettledVariable> VariableScope::settle(const Limits& limits
         }
         for (const std::string& name : names) {
             if (const auto settled = settler.settled(name); !settled) {
-                return tl::unexpected(UnsettledVariable{layerOf(name).value_or(which), settled.error()});
+                return std::unexpected(UnsettledVariable{layerOf(name).value_or(which), settled.error()});
             }
         }
     }

@@ -53,7 +53,7 @@ public:
     // are set, since what stands in them afterwards is no variable any more. What answers set is never looked into: a
     // broker cannot smuggle a variable in. Errors: as expandJson(); Other for one that needs itself; LimitExceeded,
     // depth for variables that name one another and jsonInput for all values together.
-    tl::expected<void, UnsettledVariable> settle(const Limits& limits);
+    std::expected<void, UnsettledVariable> settle(const Limits& limits);
 
 private:
     friend class VariableSettler;

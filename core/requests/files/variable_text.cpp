@@ -15,7 +15,7 @@ constexpr std::string_view kOpen = "{{";
 constexpr std::string_view kEscapedOpen = "{{{{";
 constexpr std::string_view kClose = "}}";
 
-tl::unexpected<Error> tooLong() {
+std::unexpected<Error> tooLong() {
     return failure(MessageId::Other, {fmt::format("longer than {} bytes after variable expansion", kLongestExpansion)});
 }
 
@@ -58,7 +58,7 @@ Result<void> walkText(std::string_view text, const Plain& plain, const Use& use)
         }
         auto found = readUse(text, at);
         if (!found) {
-            return tl::unexpected(std::move(found.error()));
+            return std::unexpected(std::move(found.error()));
         }
         if (auto done = use(*found); !done) {
             return done;
@@ -75,7 +75,7 @@ public:
 
     Result<JsonExpansion> expand() {
         if (auto done = expandPart(m_json.root()); !done) {
-            return tl::unexpected(std::move(done.error()));
+            return std::unexpected(std::move(done.error()));
         }
         copyUpTo(m_json.text().size());
         return std::move(m_made);
@@ -103,7 +103,7 @@ private:
         }
         auto value = expandString(part, text);
         if (!value) {
-            return tl::unexpected(movedBy(std::move(value.error()), part.begin, part.end - part.begin));
+            return std::unexpected(movedBy(std::move(value.error()), part.begin, part.end - part.begin));
         }
         copyUpTo(part.begin);
         m_made.text += *value;
@@ -120,7 +120,7 @@ private:
             // The place within the string's value need not be that within its token.
             Error error = uses.error();
             error.where.reset();
-            return tl::unexpected(std::move(error));
+            return std::unexpected(std::move(error));
         }
         if (uses->size() == 1 && uses->front().begin == 0 && uses->front().end == text.size()) {
             return typedValue(part, uses->front().name);
@@ -128,7 +128,7 @@ private:
         auto expanded = expandText(text, m_lookUp);
         if (!expanded) {
             expanded.error().where.reset();
-            return tl::unexpected(std::move(expanded.error()));
+            return std::unexpected(std::move(expanded.error()));
         }
         notePending(part, expanded->pending);
         std::string value;
@@ -139,7 +139,7 @@ private:
     Result<std::string> typedValue(const JsonPart& part, const std::string& name) {
         const auto value = m_lookUp(name);
         if (!value) {
-            return tl::unexpected(value.error());
+            return std::unexpected(value.error());
         }
         notePending(part, (*value)->json ? std::string() : name);
         return (*value)->json.value_or("null");
@@ -169,7 +169,7 @@ Result<std::vector<VariableUse>> variablesIn(std::string_view text) {
             return {};
         });
     if (!walked) {
-        return tl::unexpected(walked.error());
+        return std::unexpected(walked.error());
     }
     return uses;
 }
@@ -186,7 +186,7 @@ VariableLookup lookUpIn(const VariableScope& scope) {
     return [&scope](const std::string& name) -> Result<const VariableValue*> {
         const VariableValue* value = scope.find(name);
         if (value == nullptr) {
-            return tl::unexpected(unknownVariable(name, scope.names()));
+            return std::unexpected(unknownVariable(name, scope.names()));
         }
         return value;
     };
@@ -199,7 +199,7 @@ Result<TextExpansion> expandText(std::string_view text, const VariableLookup& lo
         [&](const VariableUse& use) -> Result<void> {
             const auto value = lookUp(use.name);
             if (!value) {
-                return tl::unexpected(movedBy(value.error(), use.begin, use.end - use.begin));
+                return std::unexpected(movedBy(value.error(), use.begin, use.end - use.begin));
             }
             made.pending = (*value)->json || !made.pending.empty() ? made.pending : use.name;
             made.text += (*value)->text();
@@ -209,7 +209,7 @@ Result<TextExpansion> expandText(std::string_view text, const VariableLookup& lo
             return {};
         });
     if (!walked) {
-        return tl::unexpected(walked.error());
+        return std::unexpected(walked.error());
     }
     return made;
 }
@@ -220,7 +220,7 @@ Result<JsonExpansion> expandJson(const CommentedJson& json, const VariableLookup
 
 std::optional<std::string> meaningOf(const CommentedJson& json, const JsonPart& string, const VariableLookup& lookUp) {
     const auto part = CommentedJson::parse(std::string(json.textOf(string)));
-    const auto expanded = part ? expandJson(*part, lookUp) : tl::unexpected(part.error());
+    const auto expanded = part ? expandJson(*part, lookUp) : std::unexpected(part.error());
     return expanded && expanded->pending.empty() ? std::optional(expanded->text) : std::nullopt;
 }
 

@@ -50,7 +50,7 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
         return editableBodyFromJson(layout->spec, member(bodyKeyOf(type)));
     });
     if (!header || !body) {
-        return tl::unexpected(body ? header.error() : body.error());
+        return std::unexpected(body ? header.error() : body.error());
     }
     draft.header = std::move(header->draft);
     draft.header->headerVersion = headerVersion >= 0 ? std::optional(headerVersion) : std::nullopt;
@@ -58,7 +58,7 @@ Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegis
     if (const JsonPart& raw = line.nearestPart("raw"); raw.kind == JsonPart::Kind::String) {
         auto bytes = fromHex(line.stringOf(raw));
         if (!bytes) {
-            return tl::unexpected(bytes.error());
+            return std::unexpected(bytes.error());
         }
         draft.raw = std::move(*bytes);
     }

@@ -111,7 +111,7 @@ Result<StoredTab> tabOfLine(const CommentedJson& line, const SchemaRegistry& reg
         return part.kind == JsonPart::Kind::String ? line.stringOf(part) : std::string();
     };
     const auto flag = [&line](std::string_view name) { return line.textOf(line.nearestPart(name)) == "true"; };
-    return draftOfLine(line, registry).map([&](ComposedRequest request) {
+    return draftOfLine(line, registry).transform([&](ComposedRequest request) {
         request.target = text("target");
         request.delivery = {WritePace::parse(text("pieces"), "pieces").value_or(WritePace()), flag("skipApiVersions")};
         StoredTab tab{.request = std::make_shared<const ComposedRequest>(std::move(request)),
@@ -241,12 +241,12 @@ Result<void> TabFile::save(const StoredTabs& tabs) {
     }
     auto file = OutputFile::toFile(m_path);
     if (!file) {
-        return tl::unexpected(file.error());
+        return std::unexpected(file.error());
     }
     file->makePrivate();
     const std::string text = fmt::format("{{\"format\":{},\"current\":{}}}\n{}{}", kTabFileFormat, current,
                                          fmt::join(lines, ""), fmt::join(stored.lines, ""));
-    return file->write(text).and_then([&file] { return file->finish(); }).map([&] {
+    return file->write(text).and_then([&file] { return file->finish(); }).transform([&] {
         m_known = std::move(known);
         m_lacksTabs = false;
     });

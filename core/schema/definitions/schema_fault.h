@@ -21,7 +21,7 @@ struct SchemaFault {
 }
 
 // A file, folder or jar of definitions that could not be read as one.
-inline tl::unexpected<Error> schemaUnreadable(const std::string& path, std::string reason) {
+inline std::unexpected<Error> schemaUnreadable(const std::string& path, std::string reason) {
     return failure(MessageId::SchemaUnreadable, {path, std::move(reason)});
 }
 

@@ -62,7 +62,7 @@ Result<SchemaFiles> readSchemaJar(const std::string& path, const Limits& limits)
         const std::string file = path + "!" + entry.name;
         auto text = readEntry(**jar, entry, file, limits);
         if (!text) {
-            return tl::unexpected(text.error());
+            return std::unexpected(text.error());
         }
         total += text->size();
         if (total > saturatedProduct(limits.schemaFile, kFilesOfLimit)) {

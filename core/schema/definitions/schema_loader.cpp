@@ -140,7 +140,7 @@ Result<std::shared_ptr<MessageSpec>> loadDefinition(std::string_view text, const
         readStructs(object, *spec);
         return spec;
     } catch (const SchemaFault& fault) {
-        return tl::unexpected(fault.error);
+        return std::unexpected(fault.error);
     }
 }
 

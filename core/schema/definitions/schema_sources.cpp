@@ -75,7 +75,7 @@ std::string componentOf(const fs::path& path, const std::string& root, bool isCh
 Result<SchemaFiles> readFolder(const std::string& root, const Limits& limits) {
     auto paths = jsonFiles(root);
     if (!paths) {
-        return tl::unexpected(paths.error());
+        return std::unexpected(paths.error());
     }
     const bool isCheckout = std::any_of(paths->begin(), paths->end(), isInCheckout);
     SchemaFiles result;
@@ -86,7 +86,7 @@ Result<SchemaFiles> readFolder(const std::string& root, const Limits& limits) {
         }
         auto text = readFile(path, limits);
         if (!text) {
-            return tl::unexpected(text.error());
+            return std::unexpected(text.error());
         }
         const std::string name = path.filename().string();
         if (name == "error_codes.json") {

@@ -28,7 +28,7 @@ Result<KeyLog> KeyLog::forCapture(const std::string& capturePath, const std::str
         log.add(text);
         if (log.isEmpty()) {
             if (const auto decoded = decodeConfigText(text, named); !decoded) {
-                return tl::unexpected(decoded.error());
+                return std::unexpected(decoded.error());
             }
             return securityError(MessageId::BadConfig, named + " has no TLS secrets",
                                  "docs/reference/inputs.md shows how to get a key log.");

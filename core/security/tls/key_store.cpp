@@ -22,7 +22,7 @@ struct StoreRequest {
     std::optional<std::string> keyPassword;
 };
 
-tl::unexpected<Error> unreadableStore(const StoreRequest& request, const std::string& why) {
+std::unexpected<Error> unreadableStore(const StoreRequest& request, const std::string& why) {
     return securityError(MessageId::BadConfig, "Cannot read " + request.name + ": " + why,
                          "Supported formats: PEM, DER, PKCS#12 and JKS.");
 }
@@ -110,7 +110,7 @@ EVP_PKEY* newKeyOfDer(const ByteBuffer& der) {
 Result<void> addJks(ByteView bytes, const StoreRequest& request, KeyStore& store) {
     const auto parsed = parseJavaKeyStore(bytes, request.password, request.name);
     if (!parsed) {
-        return tl::unexpected(parsed.error());
+        return std::unexpected(parsed.error());
     }
     for (const ByteBuffer& der : request.keyPassword ? parsed->chain : parsed->trusted) {
         if (!addDerCertificate(der, store)) {
@@ -128,7 +128,7 @@ Result<void> addJks(ByteView bytes, const StoreRequest& request, KeyStore& store
         }
     }
     return recoverJavaKey(parsed->protectedKey, *request.keyPassword, request.name)
-        .map([&store](const ByteBuffer& der) { store.key.reset(newKeyOfDer(der), EVP_PKEY_free); });
+        .transform([&store](const ByteBuffer& der) { store.key.reset(newKeyOfDer(der), EVP_PKEY_free); });
 }
 
 // PKCS12_parse() returns the first key alone. Keys are encrypted one by one, in safes that are not.
@@ -252,7 +252,7 @@ Result<KeyStore> loadKeyStore(const StoreSource& source, const std::optional<std
         request.name = "the inline PEM text";
         added = addPem(source.pem, request, store);
     }
-    return added.map([&store] { return std::move(store); });
+    return added.transform([&store] { return std::move(store); });
 }
 
 std::vector<Certificate> chainOfKey(evp_pkey_st* key, std::vector<Certificate> certificates) {

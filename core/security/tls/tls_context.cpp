@@ -51,7 +51,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::create(TlsSettings setting
     for (const auto step :
          {&TlsContext::setCipherSuites, &TlsContext::loadTrust, &TlsContext::loadIdentity, &TlsContext::openKeyLog}) {
         if (const auto done = (*context.*step)(); !done) {
-            return tl::unexpected(redacted(done.error(), context->m_settings.provided));
+            return std::unexpected(redacted(done.error(), context->m_settings.provided));
         }
     }
     return context;
@@ -107,7 +107,7 @@ Result<void> TlsContext::loadIdentity() {
         loadKeyStore(m_settings.identity, isKeyApart ? std::nullopt : std::optional(m_settings.key.password));
     const auto keyStore = identity && isKeyApart ? loadKeyStore(m_settings.key, m_settings.key.password) : identity;
     if (!keyStore) {
-        return tl::unexpected(keyStore.error());
+        return std::unexpected(keyStore.error());
     }
     if (keyStore->key == nullptr) {
         return securityError(MessageId::BadConfig,

@@ -23,7 +23,7 @@ const Certificate* firstOutsideValidity(const std::vector<Certificate>& chain) {
     return found == chain.end() ? nullptr : &*found;
 }
 
-tl::unexpected<Error> explainServerCertificate(const TlsEvidence& evidence, const TlsSettings& settings) {
+std::unexpected<Error> explainServerCertificate(const TlsEvidence& evidence, const TlsSettings& settings) {
     const long result = evidence.verifyResult;
     if (result == X509_V_ERR_HOSTNAME_MISMATCH || result == X509_V_ERR_IP_ADDRESS_MISMATCH) {
         return securityError(MessageId::HostnameMismatch,
@@ -52,7 +52,7 @@ tl::unexpected<Error> explainServerCertificate(const TlsEvidence& evidence, cons
         "Set ssl.truststore.location (librdkafka: ssl.ca.location) to that CA's certificate.");
 }
 
-tl::unexpected<Error> explainClientCertificate(const TlsEvidence& evidence, const std::vector<Certificate>& chain) {
+std::unexpected<Error> explainClientCertificate(const TlsEvidence& evidence, const std::vector<Certificate>& chain) {
     const std::string issuers =
         evidence.acceptedIssuers.empty()
             ? std::string()
@@ -88,7 +88,7 @@ tl::unexpected<Error> explainClientCertificate(const TlsEvidence& evidence, cons
                          "Check the broker's truststore and revocation settings.");
 }
 
-tl::unexpected<Error> explainHandshake(const TlsEvidence& evidence, const TlsSettings& settings) {
+std::unexpected<Error> explainHandshake(const TlsEvidence& evidence, const TlsSettings& settings) {
     const bool isTls = !evidence.firstBytes.empty() && evidence.firstBytes[0] >= SSL3_RT_CHANGE_CIPHER_SPEC &&
                        evidence.firstBytes[0] <= SSL3_RT_APPLICATION_DATA;
     if (!isTls) {
@@ -117,13 +117,13 @@ tl::unexpected<Error> explainHandshake(const TlsEvidence& evidence, const TlsSet
 
 Error explainTlsFailure(const TlsEvidence& evidence, const TlsContext& context) {
     if (evidence.verifyResult != X509_V_OK && !evidence.chain.empty()) {
-        return explainServerCertificate(evidence, context.settings()).value();
+        return explainServerCertificate(evidence, context.settings()).error();
     }
     // Which alert a missing certificate gets depends on the JDK and the TLS version; the request is the evidence.
     if (evidence.isCertificateRequested && !evidence.isAccepted && (evidence.alert || evidence.reason.empty())) {
-        return explainClientCertificate(evidence, context.clientChainFor(evidence.acceptedIssuers)).value();
+        return explainClientCertificate(evidence, context.clientChainFor(evidence.acceptedIssuers)).error();
     }
-    return explainHandshake(evidence, context.settings()).value();
+    return explainHandshake(evidence, context.settings()).error();
 }
 
 }  // namespace brokerscope

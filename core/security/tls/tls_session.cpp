@@ -155,7 +155,7 @@ Error TlsSession::explain(bool isClose) {
     if (SSL_is_server(m_ssl.get()) == 1) {
         return securityError(MessageId::TlsFailed, "TLS with a client failed: " + takeOpenSslReason(),
                              "It needs security.protocol=SSL or SASL_SSL, and must trust the proxy's certificate.")
-            .value();
+            .error();
     }
     const unsigned long error = ERR_peek_error();
     if (!isClose && ERR_GET_LIB(error) == ERR_LIB_SSL && ERR_GET_REASON(error) >= SSL_AD_REASON_OFFSET &&
@@ -224,7 +224,7 @@ Result<void> verifyServerChain(const TlsContext& context, const std::vector<Byte
     const bool isTrusted = !context.settings().verifyCertificate || X509_verify_cert(check.get()) == 1;
     evidence.verifyResult = X509_STORE_CTX_get_error(check.get());
     ERR_clear_error();
-    return isTrusted ? Result<void>() : tl::unexpected(explainTlsFailure(evidence, context));
+    return isTrusted ? Result<void>() : std::unexpected(explainTlsFailure(evidence, context));
 }
 
 }  // namespace brokerscope

@@ -96,7 +96,7 @@ Result<FileSummary> summarizeFile(const RecognizedFile& file, const ByteSource& 
     summary.kind = file.kind;
     const auto size = source.size();
     if (!size) {
-        return tl::unexpected<Error>(size.error());
+        return std::unexpected<Error>(size.error());
     }
     summary.size = *size;
     RemarkList remarks(summary.remarks, limits);
@@ -109,7 +109,7 @@ Result<FileSummary> summarizeFile(const RecognizedFile& file, const ByteSource& 
     }
     auto reader = openEntryReader(file.kind, file.name, source, limits);
     if (!reader) {
-        return tl::unexpected<Error>(reader.error());
+        return std::unexpected<Error>(reader.error());
     }
     if (*reader == nullptr) {
         return summary;

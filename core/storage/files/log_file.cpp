@@ -109,7 +109,7 @@ Result<RecognizedFile> recognizeFile(std::string_view name, const ByteSource& so
     file.name = readLogFileName(name);
     const auto first = source.bytes(0, kLooked);
     if (!first) {
-        return tl::unexpected<Error>(first.error());
+        return std::unexpected<Error>(first.error());
     }
     file.first =
         ByteBuffer(first->begin(),
@@ -172,7 +172,7 @@ Result<std::unique_ptr<EntryReader>> openEntryReader(LogFileKind kind, const Log
     }
     auto bytes = source.bytes(0, limits.frame);
     if (!bytes) {
-        return tl::unexpected<Error>(bytes.error());
+        return std::unexpected<Error>(bytes.error());
     }
     const std::string_view text = asText(*bytes);
     switch (kind) {

@@ -59,7 +59,7 @@ Result<LogFolder> readLogFolder(const std::string& path, const Limits& limits) {
     const auto found = logFolderIn(path, limits);
     auto listed = found.and_then([&limits](const std::string& inner) { return listInput(inner, limits); });
     if (!listed) {
-        return tl::unexpected<Error>(listed.error());
+        return std::unexpected<Error>(listed.error());
     }
     LogFolder folder;
     folder.path = *found;

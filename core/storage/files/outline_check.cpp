@@ -24,7 +24,7 @@ Result<ByteView> OutlineCheck::bytesOf(const OutlinedBatch& batch) {
         const auto count = m_source.read(batch.position, m_window);
         m_window.resize(count.value_or(0));
         if (!count) {
-            return tl::unexpected<Error>(count.error());
+            return std::unexpected<Error>(count.error());
         }
     }
     const ByteView rest = ByteView(m_window).subspan(static_cast<std::size_t>(batch.position - m_windowAt));
@@ -37,7 +37,7 @@ Result<std::optional<Diagnostic>> OutlineCheck::check(const OutlinedBatch& batch
     }
     const auto bytes = bytesOf(batch);
     if (!bytes) {
-        return tl::unexpected<Error>(bytes.error());
+        return std::unexpected<Error>(bytes.error());
     }
     if (bytes->size() < batch.size) {
         return warning(

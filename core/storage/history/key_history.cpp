@@ -181,7 +181,7 @@ Result<std::int64_t> KeyHistory::momentOf(std::int64_t timestampMs, const Record
         return true;
     };
     if (const Result<void> read = source.read(mark.position, take); !read) {
-        return tl::unexpected(read.error());
+        return std::unexpected(read.error());
     }
     return moment;
 }
@@ -268,7 +268,7 @@ Error KeyHistory::notIndexed() const {
 Result<void> KeyHistory::rebuild(std::int64_t moment, const RecordSource& source, TopicState& state,
                                  std::span<const StateObjectId> only, const CancelToken& cancel) const {
     if (m_end && moment >= *m_end) {
-        return tl::unexpected(notIndexed());
+        return std::unexpected(notIndexed());
     }
     const std::vector<std::int64_t> offsets = needed(moment, only, cancel);
     if (cancel.isCancelled()) {

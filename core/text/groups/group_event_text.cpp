@@ -97,8 +97,7 @@ public:
         , m_group(event.group)
         , m_type(event.type)
         , m_tasks(event.type, options.topology ? options.topology(event.group) : nullptr)
-        , m_source(event.evidence.source)
-        , m_isInferred(event.certainty == Certainty::Inferred) {}
+        , m_source(event.evidence.source) {}
 
     std::string operator()(const StateChanged& fact) const {
         return fmt::format("state {} -> {}", fact.from.empty() ? "?" : escapedName(fact.from),
@@ -274,7 +273,6 @@ private:
     GroupType m_type;
     GroupTasks m_tasks;
     EventSource m_source;
-    bool m_isInferred;
 };
 
 }  // namespace

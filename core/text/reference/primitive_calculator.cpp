@@ -35,7 +35,7 @@ bool isQuoted(std::string_view text) {
     return text.size() >= 2 && text.front() == '"' && text.back() == '"';
 }
 
-tl::unexpected<Error> notA(std::string_view what, std::string_view text) {
+std::unexpected<Error> notA(std::string_view what, std::string_view text) {
     return failure(MessageId::InvalidValue, {"value", displayUtf8(asBytes(text)), std::string(what)});
 }
 
@@ -79,7 +79,7 @@ Result<std::string> scalarJson(FieldType type, std::string_view text) {
             return isQuoted(text) ? std::string(text) : jsonQuoted(text);
         case FieldType::Bytes:
         case FieldType::Records:
-            return fromHex(text).map([](const ByteBuffer& bytes) { return jsonQuoted(toBase64(bytes)); });
+            return fromHex(text).transform([](const ByteBuffer& bytes) { return jsonQuoted(toBase64(bytes)); });
         default:
             return numberJson(text);
     }
@@ -109,9 +109,9 @@ Result<DraftWithRemarks> typedDraft(const MessageLayout& layout, std::string_vie
     const bool isRaw = field.isArray || trimmed(text) == kNullWord;
     auto json = isRaw ? Result<std::string>(std::string(text)) : scalarJson(field.type, text);
     if (!json) {
-        return tl::unexpected<Error>(json.error());
+        return std::unexpected<Error>(json.error());
     }
-    return draftFromJson(layout.spec, "{\"value\":\n" + *json + "\n}").map_error([&json](Error error) {
+    return draftFromJson(layout.spec, "{\"value\":\n" + *json + "\n}").transform_error([&json](Error error) {
         return withTypedPlace(std::move(error), *json);
     });
 }
@@ -237,7 +237,7 @@ Result<PrimitiveReading> encodePrimitive(const PrimitiveType& type, FieldType el
     const auto layout = primitiveLayout(type, element);
     auto typed = typedDraft(*layout, text);
     if (!typed) {
-        return tl::unexpected<Error>(typed.error());
+        return std::unexpected<Error>(typed.error());
     }
     PrimitiveReading reading = readingOf(encodeMessage(layout, typed->draft));
     for (Diagnostic& problem : validateDraft(*layout, typed->draft)) {

@@ -21,11 +21,11 @@ Result<VersionComparison> compareOne(const SchemaRegistry& registry, const std::
                                      const SchemaChoice& choice) {
     const auto from = registry.layout(definition, pair.from, choice);
     if (!from) {
-        return tl::unexpected<Error>(from.error());
+        return std::unexpected<Error>(from.error());
     }
     const auto to = registry.layout(definition, pair.to, choice);
     if (!to) {
-        return tl::unexpected<Error>(to.error());
+        return std::unexpected<Error>(to.error());
     }
     VersionComparison comparison{definition, definition, {}, layoutDiff(**from, **to), {}};
     const auto [lower, higher] = std::minmax(pair.from, pair.to);
@@ -46,7 +46,7 @@ Result<std::vector<VersionComparison>> compareVersions(const SchemaRegistry& reg
     for (const std::string& definition : definitions) {
         auto comparison = compareOne(registry, definition, pair, choice);
         if (!comparison) {
-            return tl::unexpected<Error>(comparison.error());
+            return std::unexpected<Error>(comparison.error());
         }
         if (definitions.size() > 1) {
             comparison->label = comparisons.empty() ? "request" : "response";

@@ -67,7 +67,7 @@ std::vector<Error> unwritableNulls(const DraftStruct& root) {
 Result<void> refuseUnwritableNulls(const DraftStruct& root) {
     const std::vector<Error> errors = unwritableNulls(root);
     if (!errors.empty()) {
-        return tl::unexpected(errors.front());
+        return std::unexpected(errors.front());
     }
     return {};
 }

@@ -45,6 +45,14 @@ struct DraftTag {
     ByteBuffer bytes;
 };
 
+// As a member, it deletes the copy constructor of an aggregate. std::vector claims to be copyable whatever it holds, so
+// std::expected and std::variant would otherwise try to copy a draft, and fail to compile.
+struct MoveOnly {
+    MoveOnly() = default;
+    MoveOnly(MoveOnly&&) = default;
+    MoveOnly& operator=(MoveOnly&&) = default;
+};
+
 // Values by the definition (all versions), so that fields which a version lacks stay while another version is chosen.
 struct DraftStruct {
     // In `overrides`: the structure's tag section as a whole (`bytes` only), for sections that no tags could say.
@@ -54,6 +62,7 @@ struct DraftStruct {
     std::vector<DraftValue> fields;                                  // by FieldSpec::index
     std::vector<DraftTag> unknownTags;                               // written in the section, ascending
     std::vector<std::pair<std::uint32_t, FieldOverride>> overrides;  // by FieldSpec::index or kTagSection
+    [[no_unique_address]] MoveOnly moveOnly = {};
 };
 
 // What will be said: an editable message, bound to a definition but to no version. Movable; copied by clone().

@@ -85,7 +85,7 @@ Result<Filter> Filter::parse(std::string_view text, const FilterVocabulary& voca
     FilterParser parser(text, vocabulary);
     auto root = parser.parse();
     if (!root) {
-        return tl::unexpected(root.error());
+        return std::unexpected(root.error());
     }
     Filter filter;
     filter.m_root = std::move(*root);

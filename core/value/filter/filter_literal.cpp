@@ -189,8 +189,8 @@ bool orderedTextCompares(std::string_view text, FilterOperator op, const FilterL
     return decimal && numberCompares({*decimal, {}}, op, literal);
 }
 
-tl::unexpected<Error> invalid(std::string_view name, std::string_view text, std::string expected,
-                              const std::string& nearest) {
+std::unexpected<Error> invalid(std::string_view name, std::string_view text, std::string expected,
+                               const std::string& nearest) {
     if (!nearest.empty()) {
         expected += "; nearest: " + nearest;
     }
@@ -309,7 +309,7 @@ Result<FilterLiteral> literalFor(FilterLiteral literal, FilterKind kind, std::st
                 const auto number = kind == FilterKind::Api ? apiKeyOf(literal, name, *registry)
                                                             : errorCodeOf(literal, name, *registry);
                 if (!number) {
-                    return tl::unexpected(number.error());
+                    return std::unexpected(number.error());
                 }
                 literal.integer = *number;
                 literal.number = static_cast<double>(*number);

@@ -113,9 +113,9 @@ FilterNode joined(FilterNode::Kind kind, std::vector<FilterNode> children) {
     return node;
 }
 
-tl::unexpected<Error> placed(Error error, std::size_t at, std::size_t length) {
+std::unexpected<Error> placed(Error error, std::size_t at, std::size_t length) {
     error.where = ByteSpan{BufferId::Main, at, length};
-    return tl::unexpected(std::move(error));
+    return std::unexpected(std::move(error));
 }
 
 }  // namespace
@@ -164,10 +164,10 @@ std::optional<FilterOperator> FilterParser::readOperator() {
 
 Result<std::optional<FilterNode>> FilterParser::parse() {
     if (m_text.size() > Filter::kLongest) {
-        return tl::unexpected(Error{MessageId::FilterExpected,
-                                    {"at most 10000 bytes", std::to_string(m_text.size())},
-                                    ByteSpan{BufferId::Main, Filter::kLongest, m_text.size() - Filter::kLongest},
-                                    {}});
+        return std::unexpected(Error{MessageId::FilterExpected,
+                                     {"at most 10000 bytes", std::to_string(m_text.size())},
+                                     ByteSpan{BufferId::Main, Filter::kLongest, m_text.size() - Filter::kLongest},
+                                     {}});
     }
     skipSpaces();
     m_slot = {FilterSlot::Kind::Name, m_at, {}};
@@ -176,7 +176,7 @@ Result<std::optional<FilterNode>> FilterParser::parse() {
     }
     auto root = readOr();
     if (!root) {
-        return tl::unexpected(std::move(root.error()));
+        return std::unexpected(std::move(root.error()));
     }
     if (!isAtEnd()) {
         return expectedAt(m_text, m_at, kTestWanted);
@@ -277,7 +277,7 @@ Result<FilterNode> FilterParser::readTest() {
     if (!op && m_at > afterName && isComparable(name)) {
         const auto word = readWordOperator();
         if (!word) {
-            return tl::unexpected(word.error());
+            return std::unexpected(word.error());
         }
         op = *word;
     }
@@ -320,7 +320,7 @@ Result<std::optional<FilterOperator>> FilterParser::readWordOperator() {
 Result<FilterNode> FilterParser::readQuotedTest() {
     auto text = readQuoted();
     if (!text) {
-        return tl::unexpected(std::move(text.error()));
+        return std::unexpected(std::move(text.error()));
     }
     FilterNode node;
     node.kind = FilterNode::Kind::AnyText;
@@ -339,7 +339,7 @@ Result<FilterNode> FilterParser::makeTest(std::string_view name, std::size_t nam
     }
     auto test = namedTest(name, nameAt);
     if (!test) {
-        return tl::unexpected(std::move(test.error()));
+        return std::unexpected(std::move(test.error()));
     }
     node.test = std::move(*test);
     node.test.op = op;
@@ -357,7 +357,7 @@ Result<FilterNode> FilterParser::makeTest(std::string_view name, std::size_t nam
     }
     auto literal = readValue(name, node.test);
     if (!literal) {
-        return tl::unexpected(std::move(literal.error()));
+        return std::unexpected(std::move(literal.error()));
     }
     node.test.literal = std::move(*literal);
     return node;
@@ -391,7 +391,7 @@ Result<FilterTest> FilterParser::pathTest(std::string_view name, std::size_t nam
     return test;
 }
 
-tl::unexpected<Error> FilterParser::unknownName(std::string_view name, std::size_t nameAt) const {
+std::unexpected<Error> FilterParser::unknownName(std::string_view name, std::size_t nameAt) const {
     std::vector<std::string> names;
     const auto path = isScoped(name) ? FilterPath::parse(name) : Result<FilterPath>(FilterPath());
     if (m_vocabulary.registry != nullptr && path && !path->steps.empty()) {
@@ -415,7 +415,7 @@ Result<FilterLiteral> FilterParser::readValue(std::string_view name, const Filte
     if (is('"') || is('\'')) {
         auto text = readQuoted();
         if (!text) {
-            return tl::unexpected(std::move(text.error()));
+            return std::unexpected(std::move(text.error()));
         }
         literal = FilterLiteral::make(*text, true, m_vocabulary.zone);
     } else {

@@ -59,7 +59,7 @@ private:
     Result<std::optional<FilterOperator>> readWordOperator();
     bool isUnaryHere() const;
     std::optional<FilterOperator> readOperator();
-    tl::unexpected<Error> unknownName(std::string_view name, std::size_t nameAt) const;
+    std::unexpected<Error> unknownName(std::string_view name, std::size_t nameAt) const;
 
     std::string_view m_text;
     const FilterVocabulary& m_vocabulary;

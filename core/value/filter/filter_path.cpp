@@ -48,7 +48,7 @@ public:
     bool isAtEnd() const { return m_at == m_text.size(); }
     bool is(char c) const { return !isAtEnd() && m_text[m_at] == c; }
     void skip() { ++m_at; }
-    tl::unexpected<Error> wanted(std::string_view what) const { return expectedAt(m_text, m_at, what); }
+    std::unexpected<Error> wanted(std::string_view what) const { return expectedAt(m_text, m_at, what); }
 
     Result<PathStep> name(bool isInPayload) {
         if (isInPayload && (is('"') || is('\''))) {
@@ -145,7 +145,7 @@ Result<FilterPath> FilterPath::parse(std::string_view text) {
         }
         auto step = wantsName ? reader.name(leadsIntoPayload(path)) : reader.element();
         if (!step) {
-            return tl::unexpected(std::move(step.error()));
+            return std::unexpected(std::move(step.error()));
         }
         path.steps.push_back(std::move(*step));
         wantsName = false;

@@ -15,7 +15,7 @@ bool isFilterSpace(char c) {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
 
-tl::unexpected<Error> expectedAt(std::string_view text, std::size_t at, std::string_view what) {
+std::unexpected<Error> expectedAt(std::string_view text, std::size_t at, std::string_view what) {
     const std::string_view rest = text.substr(at);
     const auto end = std::find_if(rest.begin(), rest.end(), isFilterSpace);
     std::size_t length = std::min(static_cast<std::size_t>(end - rest.begin()), kLongestExcerpt);
@@ -23,7 +23,7 @@ tl::unexpected<Error> expectedAt(std::string_view text, std::size_t at, std::str
     length = rest.empty() ? 0 : std::max<std::size_t>(length, 1);
     const std::string found =
         rest.empty() ? std::string("end of input") : '"' + displayUtf8(asBytes(rest.substr(0, length))) + '"';
-    return tl::unexpected(
+    return std::unexpected(
         Error{MessageId::FilterExpected, {std::string(what), found}, ByteSpan{BufferId::Main, at, length}, {}});
 }
 

@@ -151,7 +151,7 @@ Result<std::string> withoutComments(std::string_view text) {
 
 // A comma that follows no value stays, and is a syntax error.
 Result<std::string> strictJson(std::string_view text) {
-    return withoutComments(text).map([](std::string json) {
+    return withoutComments(text).transform([](std::string json) {
         char previous = ',';
         for (std::size_t at = nextJsonToken(json, 0); at < json.size();) {
             const char current = json[at];
@@ -175,10 +175,10 @@ bool isBlankJson(std::string_view text) {
 Result<CommentedJson> CommentedJson::parse(std::string text, const Limits& limits) {
     auto plain = strictJson(text);
     if (!plain) {
-        return tl::unexpected(std::move(plain.error()));
+        return std::unexpected(std::move(plain.error()));
     }
     if (auto value = parseJson(*plain, limits); !value) {
-        return tl::unexpected(std::move(value.error()));
+        return std::unexpected(std::move(value.error()));
     }
     CommentedJson json;
     json.m_text = std::move(text);

@@ -36,8 +36,8 @@ FileRemark remarkOn(std::string file, std::string_view text, Diagnostic diagnost
     return remark;
 }
 
-tl::unexpected<Error> errorAt(std::size_t begin, std::size_t end, MessageId id, std::vector<std::string> arguments) {
-    return tl::unexpected(Error{id, std::move(arguments), ByteSpan{BufferId::Main, begin, end - begin}, {}});
+std::unexpected<Error> errorAt(std::size_t begin, std::size_t end, MessageId id, std::vector<std::string> arguments) {
+    return std::unexpected(Error{id, std::move(arguments), ByteSpan{BufferId::Main, begin, end - begin}, {}});
 }
 
 Error movedBy(Error error, std::size_t offset, std::size_t length) {

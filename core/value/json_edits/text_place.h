@@ -37,7 +37,7 @@ FileRemark remarkOn(std::string file, std::string_view text, const Error& error)
 FileRemark remarkOn(std::string file, std::string_view text, Diagnostic diagnostic);
 
 // An error at [begin, end) of a text.
-tl::unexpected<Error> errorAt(std::size_t begin, std::size_t end, MessageId id, std::vector<std::string> arguments);
+std::unexpected<Error> errorAt(std::size_t begin, std::size_t end, MessageId id, std::vector<std::string> arguments);
 // The same error, its place moved from a part of a text that begins at `offset` to the whole; of an error without a
 // place: the part itself, which has `length` bytes.
 Error movedBy(Error error, std::size_t offset, std::size_t length);

@@ -103,7 +103,7 @@ QFuture<Result<Value>> ClusterClient::startJob(Arguments... arguments) const {
         promise->finish();
     };
     if (m_options.obstacle || m_options.cancel.isCancelled()) {
-        done(tl::unexpected(m_options.obstacle.value_or(failure(MessageId::Cancelled).value())));
+        done(std::unexpected(m_options.obstacle.value_or(failure(MessageId::Cancelled).error())));
         return promise->future();
     }
     WorkbenchSession* session = m_workbench.m_session;
@@ -167,8 +167,8 @@ PendingRead<std::string> ClusterClient::setting(const ResourceKey& resource, con
 // Each type of group has its own API, which reports those of other types as missing.
 std::vector<ReadResult<GroupDescription>> ClusterClient::groups(const std::vector<std::string>& ids) const {
     const std::string name = SchemaRegistry::embedded().errorName(error_code::kGroupIdNotFound);
-    const ReadError notFound{failure(MessageId::Other, {name}).value(), error_code::kGroupIdNotFound};
-    std::vector<ReadResult<GroupDescription>> results(ids.size(), tl::unexpected(notFound));
+    const ReadError notFound{failure(MessageId::Other, {name}).error(), error_code::kGroupIdNotFound};
+    std::vector<ReadResult<GroupDescription>> results(ids.size(), std::unexpected(notFound));
     for (const GroupType type : {GroupType::Classic, GroupType::Consumer, GroupType::Share, GroupType::Streams}) {
         std::vector<std::size_t> positions;
         std::vector<std::string> missing;
@@ -276,8 +276,8 @@ PendingRead<std::map<std::string, std::int64_t>> ClusterClient::featureLevels() 
     using Levels = std::map<std::string, std::int64_t>;
     const auto read = [](const ReadPart& part, std::size_t) -> ReadResult<Levels> {
         if (integerField(part.node, "finalizedFeaturesEpoch", -1) < 0) {
-            return tl::unexpected(
-                ReadError{failure(MessageId::Other, {"the broker reports no feature levels"}).value()});
+            return std::unexpected(
+                ReadError{failure(MessageId::Other, {"the broker reports no feature levels"}).error()});
         }
         Levels levels;
         for (const NodeRef& feature : elementsField(part.node, "finalizedFeatures")) {

@@ -49,7 +49,7 @@ void KnownRoutes::learnCoordinator(const ReadItem& item, const NodeRef& coordina
     }
 }
 
-tl::expected<std::int32_t, std::int16_t> KnownRoutes::leaderOf(const PartitionKey& partition) const {
+std::expected<std::int32_t, std::int16_t> KnownRoutes::leaderOf(const PartitionKey& partition) const {
     const TopicInfo* topic = nullptr;
     if (const auto newer = m_topics.find(partition.name); newer != m_topics.end()) {
         topic = &newer->second;
@@ -57,19 +57,19 @@ tl::expected<std::int32_t, std::int16_t> KnownRoutes::leaderOf(const PartitionKe
         topic = m_initial->topic(partition.name);
     }
     if (topic == nullptr) {
-        return tl::unexpected(error_code::kUnknownTopicOrPartition);
+        return std::unexpected(error_code::kUnknownTopicOrPartition);
     }
     const auto info = std::ranges::lower_bound(topic->partitions, partition.number, {}, &PartitionInfo::index);
     if (info == topic->partitions.end() || info->index != partition.number) {
-        return tl::unexpected(error_code::kUnknownTopicOrPartition);
+        return std::unexpected(error_code::kUnknownTopicOrPartition);
     }
     if (!m_brokers.contains(info->leader)) {
-        return tl::unexpected(error_code::kLeaderNotAvailable);
+        return std::unexpected(error_code::kLeaderNotAvailable);
     }
     return info->leader;
 }
 
-tl::expected<std::int32_t, std::int16_t> KnownRoutes::brokerOf(const ReadItem& item) const {
+std::expected<std::int32_t, std::int16_t> KnownRoutes::brokerOf(const ReadItem& item) const {
     switch (item.target) {
         case TargetKind::PartitionLeader:
             return leaderOf(item.key);
@@ -79,7 +79,7 @@ tl::expected<std::int32_t, std::int16_t> KnownRoutes::brokerOf(const ReadItem& i
             if (m_brokers.contains(item.brokerId)) {
                 return item.brokerId;
             }
-            return tl::unexpected(kBrokerNotAvailable);
+            return std::unexpected(kBrokerNotAvailable);
         case TargetKind::GroupCoordinator:
         case TargetKind::TransactionCoordinator:
         case TargetKind::ShareCoordinator:
@@ -95,7 +95,7 @@ tl::expected<std::int32_t, std::int16_t> KnownRoutes::brokerOf(const ReadItem& i
     if (m_brokers.size() == 1) {
         return m_brokers.begin()->first;
     }
-    return tl::unexpected(error_code::kCoordinatorNotAvailable);
+    return std::unexpected(error_code::kCoordinatorNotAvailable);
 }
 
 // By address, because a request for a broker's id needs the bootstrap server too, which may be the one that is down.

@@ -20,11 +20,11 @@ public:
     bool mayRetry() const { return m_mayRetry; }
 
     // The id of the item's broker; kBootstrapNode: any. The error is Kafka's code for the lack of one.
-    tl::expected<std::int32_t, std::int16_t> brokerOf(const ReadItem& item) const;
+    std::expected<std::int32_t, std::int16_t> brokerOf(const ReadItem& item) const;
     RequestTarget targetOf(std::int32_t brokerId) const;
 
 private:
-    tl::expected<std::int32_t, std::int16_t> leaderOf(const PartitionKey& partition) const;
+    std::expected<std::int32_t, std::int16_t> leaderOf(const PartitionKey& partition) const;
     void learnBrokers(const ClusterSnapshot& metadata);
 
     std::shared_ptr<ClusterIdentity> m_identity;

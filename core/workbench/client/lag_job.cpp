@@ -316,7 +316,7 @@ void LagJob::read(const std::vector<Read>& reads, const std::function<void()>& n
                 return;
             }
             if (!parts) {
-                finish(tl::unexpected(parts.error()));
+                finish(std::unexpected(parts.error()));
                 return;
             }
             take(*parts);
@@ -335,7 +335,7 @@ void LagJob::read(const std::vector<Read>& reads, const std::function<void()>& n
 void LagJob::send(SendRequest request, SendJob::Composer compose, const SendJob::Done& done) {
     const Endpoint broker = request.target.kind == TargetKind::Address ? request.target.address : m_home;
     if (const auto failed = m_failedBrokers.find(broker); failed != m_failedBrokers.end()) {
-        QTimer::singleShot(0, m_session.pool(), [done, error = failed->second] { done(tl::unexpected(error)); });
+        QTimer::singleShot(0, m_session.pool(), [done, error = failed->second] { done(std::unexpected(error)); });
         return;
     }
     if (m_awaited.empty()) {

@@ -31,7 +31,7 @@ struct ReadError {
 };
 
 template <typename Value>
-using ReadResult = tl::expected<Value, ReadError>;
+using ReadResult = std::expected<Value, ReadError>;
 
 // The part of a response that describes one item.
 struct ReadPart {
@@ -58,7 +58,7 @@ struct PendingRead {
             if (parts) {
                 results.push_back((*parts)[i].and_then([&](const ReadPart& part) { return valueOf(part, i); }));
             } else {
-                results.push_back(tl::unexpected(ReadError{parts.error()}));
+                results.push_back(std::unexpected(ReadError{parts.error()}));
             }
         }
         return results;

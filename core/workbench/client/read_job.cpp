@@ -75,7 +75,7 @@ void ReadJob::dispatch(const ReadItems& items, bool isLookedUp) {
         } else if (!isLookedUp) {
             unrouted.push_back(item);
         } else if (const std::int16_t code = broker.error();
-                   record(item, tl::unexpected(errorOf(code, item.brokerId)),
+                   record(item, std::unexpected(errorOf(code, item.brokerId)),
                           code != error_code::kUnknownTopicOrPartition && isRetriable(item, code))) {
             toRetry.push_back(item);
         }
@@ -183,7 +183,7 @@ Result<void> ReadJob::compose(ReadItems& items, const BrokerVersions* versions, 
         items.resize(1);
     }
     request.version = version;
-    return m_plan.body({registry, m_session.settings(), version}, items).map([&request](ReadPlan::Body body) {
+    return m_plan.body({registry, m_session.settings(), version}, items).transform([&request](ReadPlan::Body body) {
         request.body = std::move(body);
     });
 }
@@ -207,7 +207,7 @@ void ReadJob::received(std::int32_t brokerId, const ReadItems& items, Result<Sen
     const bool mayRetry = isTransientFailure(error.error) && (brokerId == kBootstrapNode || mayFailOver());
     ReadItems toRetry;
     std::ranges::copy_if(items, std::back_inserter(toRetry),
-                         [&](const ReadItem& item) { return record(item, tl::unexpected(error), mayRetry); });
+                         [&](const ReadItem& item) { return record(item, std::unexpected(error), mayRetry); });
     proceed(std::move(toRetry));
 }
 
@@ -235,14 +235,14 @@ void ReadJob::takeResponse(std::int32_t brokerId, const ReadItems& items,
         const auto part = parts.find(item.key);
         const std::int16_t code = codeOfAll == 0 && part != parts.end() ? errorCodeOfPart(part->second) : codeOfAll;
         if (code != 0) {
-            if (record(item, tl::unexpected(errorOf(code, brokerId, sent)), isRetriable(item, code))) {
+            if (record(item, std::unexpected(errorOf(code, brokerId, sent)), isRetriable(item, code))) {
                 toRetry.push_back(item);
             }
         } else if (part != parts.end()) {
             record(item, ReadPart{part->second, sent, cluster}, false);
         } else {
-            const Error omitted = failure(MessageId::Other, {"the response omits " + item.key.name}).value();
-            record(item, tl::unexpected(ReadError{omitted, 0, brokerId, m_api, sent}), false);
+            const Error omitted = failure(MessageId::Other, {"the response omits " + item.key.name}).error();
+            record(item, std::unexpected(ReadError{omitted, 0, brokerId, m_api, sent}), false);
         }
     }
     proceed(std::move(toRetry));
@@ -275,7 +275,7 @@ bool ReadJob::mayFailOver() {
 }
 
 ReadError ReadJob::errorOf(std::int16_t code, std::int32_t brokerId, std::shared_ptr<const SendResult> sent) const {
-    return {failure(MessageId::Other, {m_session.registry().errorName(code)}).value(), code, brokerId, m_api,
+    return {failure(MessageId::Other, {m_session.registry().errorName(code)}).error(), code, brokerId, m_api,
             std::move(sent)};
 }
 

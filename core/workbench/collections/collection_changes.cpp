@@ -23,7 +23,7 @@ std::optional<std::string> changeByPlan(const RequestPlan& plan, const PlanConte
     const std::string minimal = minimalBodyText(MinimalRequests::embedded().find(apiKey, version, false), {});
     const auto what = plan.pending.empty() ? changeByBody(registry, apiKey, version, plan.body.value_or(minimal),
                                                           context.choice, context.limits)
-                                           : tl::unexpected(Error{});
+                                           : std::unexpected(Error{});
     if (what) {
         return *what ? std::optional(changeSentence(plan.apiName, **what)) : std::nullopt;
     }

@@ -15,8 +15,8 @@ void addErrors(const CollectedRequest& request, const RequestPlan& plan, std::ve
 
 }  // namespace
 
-tl::expected<VariableScope, FileRemark> collectionVariables(const Collection& collection,
-                                                            const CollectionTerms& terms) {
+std::expected<VariableScope, FileRemark> collectionVariables(const Collection& collection,
+                                                             const CollectionTerms& terms) {
     VariableScope scope;
     addBuiltInVariables(scope);
     for (const auto& [name, value] : terms.assignments) {
@@ -29,13 +29,13 @@ tl::expected<VariableScope, FileRemark> collectionVariables(const Collection& co
     if (!terms.environment.empty()) {
         auto text = collection.addEnvironment(terms.environment, scope, terms.context.limits);
         if (!text) {
-            return tl::unexpected<FileRemark>(text.error());
+            return std::unexpected<FileRemark>(text.error());
         }
         environment = std::move(*text);
     }
     if (const auto settled = scope.settle(terms.context.limits); !settled) {
         const Error& error = settled.error().error;
-        return tl::unexpected<FileRemark>(
+        return std::unexpected<FileRemark>(
             settled.error().layer == VariableLayer::Environment
                 ? remarkOn(collection.environmentFile(terms.environment), environment, error)
                 : remarkOn("--set " + error.path, {}, Error{error.id, error.arguments, std::nullopt, {}}));

@@ -30,7 +30,8 @@ struct PreparedCollection {
 // The variables of a collection, settled: built-in ones, the environment, the assignments. Errors, with their file: as
 // Collection::addEnvironment() and VariableScope::settle(); one of an assignment has "--set NAME" in the place of a
 // file.
-tl::expected<VariableScope, FileRemark> collectionVariables(const Collection& collection, const CollectionTerms& terms);
+std::expected<VariableScope, FileRemark> collectionVariables(const Collection& collection,
+                                                             const CollectionTerms& terms);
 
 // Reads every request as far as it can be read now.
 PreparedCollection prepareCollection(const Collection& collection, const CollectionTerms& terms);

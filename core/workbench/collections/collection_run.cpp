@@ -155,21 +155,23 @@ Result<SendRequest> CollectionRun::requestOf(const RequestPlan& plan, std::strin
         return request;
     }
     if (const auto adapted = m_options.adapt ? m_options.adapt(*request, path) : Result<void>(); !adapted) {
-        return tl::unexpected(adapted.error());
+        return std::unexpected(adapted.error());
     }
     const bool isListed = m_options.mayChangeBy.contains(path);
     request->mayChange = m_options.mayChange || isListed;
     request->timeout = m_options.timeout;
     const bool isWrite = isListed || (request->mayChange && isPlannedWrite(plan, m_context));
     if (isWrite && request->target.kind == TargetKind::Address && m_options.checkAddress) {
-        return m_options.checkAddress(request->target.address).map([&request] { return std::move(*request); });
+        return m_options.checkAddress(request->target.address).transform([&request] { return std::move(*request); });
     }
     return request;
 }
 
 Result<QFuture<Result<SendResult>>> CollectionRun::start(const RequestPlan& plan, std::string_view path) {
     if (plan.awaited.empty()) {
-        return requestOf(plan, path).map([this](SendRequest request) { return m_workbench.send(std::move(request)); });
+        return requestOf(plan, path).transform([this](SendRequest request) {
+            return m_workbench.send(std::move(request));
+        });
     }
     auto started = m_background.extract(plan.awaited);
     if (started.empty()) {

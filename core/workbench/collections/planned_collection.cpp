@@ -87,7 +87,7 @@ Result<SendRequest> sendRequestOf(const RequestPlan& plan, const PlanContext& co
     request.apiKey = plan.apiKey.value_or(-1);
     auto target = RequestTarget::parse(plan.target);
     if (!target) {
-        return tl::unexpected(target.error());
+        return std::unexpected(target.error());
     }
     request.target = std::move(*target);
     request.delivery = plan.delivery;
@@ -103,7 +103,7 @@ Result<SendRequest> sendRequestOf(const RequestPlan& plan, const PlanContext& co
     if (plan.header) {
         auto header = requestHeaderDraft(context, *plan.header, plan.headerVersion);
         if (!header) {
-            return tl::unexpected(header.error());
+            return std::unexpected(header.error());
         }
         request.header = std::move(*header);
     }

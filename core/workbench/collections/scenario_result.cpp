@@ -211,7 +211,7 @@ Result<std::string> saveScenario(const ScenarioResult& result, const std::string
         .and_then([&](const std::string&) {
             return saveFile(folder + "/report.txt", asBytes(scenarioReport(result, registry)));
         })
-        .map([&] { return std::string(folder); });
+        .transform([&] { return std::string(folder); });
 }
 
 }  // namespace brokerscope

@@ -78,11 +78,11 @@ Result<ScenarioRun> ScenarioRun::prepare(Workbench& workbench, const SchemaRegis
     }
     const auto brokers = awaitResult(workbench.brokerVersions(), cancel);
     if (!brokers) {
-        return tl::unexpected(brokers.error());
+        return std::unexpected(brokers.error());
     }
     for (const auto& broker : *brokers) {
         if (broker->failure) {
-            return tl::unexpected(*broker->failure);
+            return std::unexpected(*broker->failure);
         }
     }
     const auto servesProduce = [](const auto& broker) { return broker->api(api_key::kProduce) != nullptr; };

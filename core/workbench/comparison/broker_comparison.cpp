@@ -61,7 +61,7 @@ Result<std::map<std::string, GroupOffsets>> committedByGroup(const BrokerAsking&
         return offsets;
     }
     return awaitResult(ClusterClient(asking.workbench).lag(std::move(asked)), asking.survey.isCancelled)
-        .map([&offsets](const auto& answered) {
+        .transform([&offsets](const auto& answered) {
             for (const GroupOffsets& each : answered) {
                 offsets[each.group] = each;
             }
@@ -74,7 +74,7 @@ Result<StateComparison> compareAllGroups(const BrokerAsking& asking, const Topic
     options.storesEvents = false;
     GroupSurveyResult survey = surveyGroups(asking.workbench, asking.registry, std::move(options), asking.limits);
     if (survey.problem) {
-        return tl::unexpected(*survey.problem);
+        return std::unexpected(*survey.problem);
     }
     const SurveyedByName told = groupsOfBothSides(asking, survey, states);
     StateComparison found;
@@ -86,7 +86,7 @@ Result<StateComparison> compareAllGroups(const BrokerAsking& asking, const Topic
         first = some.end();
         const auto offsets = committedByGroup(asking, some);
         if (!offsets) {
-            return tl::unexpected(offsets.error());
+            return std::unexpected(offsets.error());
         }
         for (const auto& [name, group] : some) {
             const GroupStateReplay* replay = &nothing;
@@ -139,9 +139,9 @@ Result<TopicComparison> lookAtTopic(const BrokerAsking& asking, const std::strin
         asking.limits);
     const TopicReadingStatus status = foldSource(asking, source, fold, tell);
     if (status.problem || isGivenUp(asking)) {
-        return status.problem ? tl::unexpected(*status.problem) : failure(MessageId::Cancelled);
+        return status.problem ? std::unexpected(*status.problem) : failure(MessageId::Cancelled);
     }
-    return compareWithBrokers(asking, *topic, fold.states()).map([&](StateComparison found) {
+    return compareWithBrokers(asking, *topic, fold.states()).transform([&](StateComparison found) {
         TopicComparison made{std::move(found)};
         for (const auto& [partition, state] : fold.states()) {
             made.records += state->counts().records;

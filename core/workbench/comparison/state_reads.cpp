@@ -34,7 +34,7 @@ void readStateQuestions(const ClusterClient& client, const SchemaRegistry& regis
         } else if (sent.error().sent != nullptr) {
             takeAnswer(registry, question, *sent.error().sent, state);
         } else {
-            takeAnswer(registry, question, tl::unexpected(sent.error().error), state);
+            takeAnswer(registry, question, std::unexpected(sent.error().error), state);
         }
     }
 }

@@ -104,7 +104,7 @@ Result<FlatConfig> composeServices(const ConfigDocument& document, const std::st
         const auto documents =
             read(path).and_then([&path](const std::string& text) { return yamlEntries(text, path); });
         if (!documents) {
-            return tl::unexpected(documents.error());
+            return std::unexpected(documents.error());
         }
         for (const ConfigDocument& overrides : *documents) {
             project.add(overrides, path);
@@ -115,7 +115,7 @@ Result<FlatConfig> composeServices(const ConfigDocument& document, const std::st
                     .variablesFile = fileIn(folder, QStringLiteral(".env"))};
     const auto text = flat.variablesFile.empty() ? std::string() : read(flat.variablesFile);
     if (!text) {
-        return tl::unexpected(text.error());
+        return std::unexpected(text.error());
     }
     std::map<std::string, std::string>& variables = flat.variables.emplace();
     for (const Property& variable : variableEntries(*text)) {

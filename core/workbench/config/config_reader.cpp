@@ -267,7 +267,7 @@ Result<ConfigReading> readApplicationConfig(const std::string& text, const std::
         return configVariants(flat, name, selection, answerFor(kSavedAddressKey, answers));
     });
     if (!found) {
-        return tl::unexpected(found.error());
+        return std::unexpected(found.error());
     }
     if (!found->question.empty()) {
         ConfigQuestion question{kConfigProfileKey, name + ' ' + found->question};
@@ -278,7 +278,7 @@ Result<ConfigReading> readApplicationConfig(const std::string& text, const std::
     auto marked = configOfVariant(variant, name, folder, true);
     auto config = configOfVariant(variant, name, folder, false);
     if (!config || !marked) {
-        return tl::unexpected(config ? marked.error() : config.error());
+        return std::unexpected(config ? marked.error() : config.error());
     }
     for (const std::string& warning : found->warnings) {
         config->addWarning(name + ' ' + warning);
@@ -312,7 +312,7 @@ Result<ConfigReading> readKafkaConfig(std::string_view bytes, const std::string&
         return securityError(MessageId::BadConfig, fmt::format("{} has no profile \"{}\"", name, selection),
                              "It has no profiles at all, so do not select one.");
     }
-    return ClientConfig::parse(bytes, name, folder).map([&answers](const ClientConfig& config) {
+    return ClientConfig::parse(bytes, name, folder).transform([&answers](const ClientConfig& config) {
         const OpenSettings open(config, answers);
         for (const auto& question : {open.placeholder(true), open.address(), open.command()}) {
             if (question) {
@@ -334,7 +334,7 @@ Error ConfigQuestion::error() const {
     } else if (key == kConfigProfileKey) {
         advice = fmt::format("Select one with --config-profile: {}.", fmt::join(choices, ", "));
     }
-    return securityError(MessageId::BadConfig, problem, advice).value();
+    return securityError(MessageId::BadConfig, problem, advice).error();
 }
 
 Result<ConfigReading> readConfigText(std::string_view bytes, const std::string& name, const std::string& folder,
@@ -359,7 +359,7 @@ Result<ConfigReading> readConfigFile(const std::string& path, const ConfigAnswer
 Result<ClientConfig> loadAnsweredConfig(const std::string& path, const ConfigAnswers& answers) {
     return readConfigFile(path, answers).and_then([](ConfigReading reading) -> Result<ClientConfig> {
         if (reading.question) {
-            return tl::unexpected(reading.question->error());
+            return std::unexpected(reading.question->error());
         }
         return std::move(reading.config);
     });

@@ -449,7 +449,7 @@ Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string&
     const std::vector<std::string> profiles = profilesToRead(flat, entries, selection, result.warnings);
     auto variants = variantsOfProfiles(flat, entries, profiles, name);
     if (!variants) {
-        return tl::unexpected(variants.error());
+        return std::unexpected(variants.error());
     }
     result.variants = std::move(*variants);
     if (const auto selected = std::ranges::find(result.variants, selection, &ConfigVariant::name);
@@ -483,9 +483,10 @@ Result<ConfigVariants> configVariants(const FlatConfig& flat, const std::string&
         return result;
     }
     const bool areSeveralActive = activatedProfiles(flat, entries).profiles.find(',') != std::string::npos;
-    return variantsOfProfiles(flat, entries, profileNames(flat, false), name).map([&](std::vector<ConfigVariant> all) {
-        return variantOfSavedAddress(std::move(result), std::move(all), savedAddress, areSeveralActive);
-    });
+    return variantsOfProfiles(flat, entries, profileNames(flat, false), name)
+        .transform([&](std::vector<ConfigVariant> all) {
+            return variantOfSavedAddress(std::move(result), std::move(all), savedAddress, areSeveralActive);
+        });
 }
 
 }  // namespace brokerscope

@@ -189,7 +189,7 @@ void addSections(const ConfigDocument& document, FlatConfig& flat) {
 Result<std::string> plainConfigText(std::string_view bytes, const std::string& name) {
     static const TextPattern s_lineEnd(R"(\r\n?)");
     static const TextPattern s_fence(R"(^```\w*[ \t]*$)");
-    return decodeConfigText(bytes, name).map([](const std::string& text) {
+    return decodeConfigText(bytes, name).transform([](const std::string& text) {
         return s_fence.replaced(s_lineEnd.replaced(text, "\n"), "");
     });
 }
@@ -237,7 +237,7 @@ std::string bothConditions(const std::string& first, const std::string& second) 
 }
 
 Result<FlatConfig> flattenConfigAs(ConfigSyntax syntax, std::string_view text, const std::string& name) {
-    return documentsOf(text, syntax, name).map([syntax](const ConfigDocuments& documents) {
+    return documentsOf(text, syntax, name).transform([syntax](const ConfigDocuments& documents) {
         FlatConfig flat{.syntax = syntax};
         for (const ConfigDocument& document : documents) {
             addSections(document, flat);
@@ -266,12 +266,12 @@ Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name,
     flat.hasShellPlaceholders = flat.syntax == ConfigSyntax::Variables;
     const auto documents = documentsOf(text, flat.syntax, name);
     if (!documents) {
-        return tl::unexpected(documents.error());
+        return std::unexpected(documents.error());
     }
     static const TextPattern s_composeKey(R"(^services\.[^.]+\.(?:image|build|environment)\b)");
     for (const ConfigDocument& document : *documents) {
         if (const auto accepted = refuseOtherForms(document, name); !accepted) {
-            return tl::unexpected(accepted.error());
+            return std::unexpected(accepted.error());
         }
         const std::string advice = listenerAdvice(document);
         if (std::ranges::any_of(document, [](const Property& entry) { return s_composeKey.isIn(entry.key); })) {

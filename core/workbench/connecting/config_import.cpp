@@ -22,11 +22,11 @@ Result<ImportedProfile> withoutOwnSecurity(Profile profile, const ClientConfig& 
     }
     // A missing value can be typed afterwards; what is written and cannot be honoured must not be dropped silently.
     if (const auto settings = securitySettings(config); !settings && settings.error().text().starts_with(name)) {
-        return tl::unexpected(settings.error());
+        return std::unexpected(settings.error());
     }
     const auto sources = config.providerSources();
     if (!sources) {
-        return tl::unexpected(sources.error());
+        return std::unexpected(sources.error());
     }
     ImportedProfile imported{std::move(profile), {}};
     imported.profile.config.clear();
@@ -73,12 +73,12 @@ Result<ConfigReading> readConfig(const ConfigSource& source, const ConfigAnswers
 Result<ImportedProfile> importConfig(Profile profile, const ConfigSource& source, const ConfigAnswers& answers) {
     auto reading = readConfig(source, answers);
     if (!reading || reading->question) {
-        return tl::unexpected(reading ? reading->question->error() : reading.error());
+        return std::unexpected(reading ? reading->question->error() : reading.error());
     }
     ClientConfig given;
     for (const auto& [key, value] : answers) {
         if (const auto set = given.set(key, value, "The answer"); !set) {
-            return tl::unexpected(set.error());
+            return std::unexpected(set.error());
         }
     }
     const std::string addressOfFile = reading->config.text("bootstrap.servers");

@@ -148,7 +148,7 @@ ConnectionDiagnosis diagnoseBrokers(Workbench& workbench, const ClusterView& vie
 Result<StepDetails> checkConfig(const ClusterSettings& settings) {
     const SecuritySettings& security = securityOf(settings);
     if (settings.security != nullptr && !settings.security->tlsContext()) {
-        return tl::unexpected(settings.security->tlsContext().error());
+        return std::unexpected(settings.security->tlsContext().error());
     }
     return StepDetails{{"bootstrap", settings.bootstrap.front().toString()},
                        {"securityProtocol", std::string(securityProtocolName(security))}};

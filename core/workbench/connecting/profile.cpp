@@ -220,7 +220,7 @@ Result<ClientConfig> Profile::clientConfig() const {
     for (const auto* values : {&properties, &secretValues}) {
         for (const auto& [key, value] : values->asKeyValueRange()) {
             if (const auto set = own.set(key.toStdString(), value.toStdString(), "profile"); !set) {
-                return tl::unexpected(set.error());
+                return std::unexpected(set.error());
             }
         }
     }
@@ -237,11 +237,11 @@ Result<ClusterSettings> Profile::clusterSettings() const {
     auto addresses = client.and_then([&servers](const ClientConfig&) { return parseBootstrapServers(servers); });
     const auto security = addresses.and_then([&](const auto&) { return connectionSecurity(*client, servers); });
     if (!security) {
-        return tl::unexpected(security.error());
+        return std::unexpected(security.error());
     }
     const auto isolation = isolationSetting(*client);
     if (!isolation) {
-        return tl::unexpected(isolation.error());
+        return std::unexpected(isolation.error());
     }
     ClusterSettings settings;
     settings.isolation = *isolation;
@@ -255,14 +255,14 @@ Result<ClusterSettings> Profile::clusterSettings() const {
     for (const QString& text : resolve) {
         const auto mapping = parseAddressMapping("address mapping", text.toStdString());
         if (!mapping) {
-            return tl::unexpected(mapping.error());
+            return std::unexpected(mapping.error());
         }
         settings.resolve[mapping->first] = mapping->second;
     }
     if (!socks5.isEmpty()) {
         const auto proxy = Socks5Proxy::parse("SOCKS5 proxy", socks5.toStdString());
         if (!proxy) {
-            return tl::unexpected(proxy.error());
+            return std::unexpected(proxy.error());
         }
         settings.socks5 = {proxy->address, proxy->user, secretValues.value(kSocks5PasswordKey).toStdString()};
     }

@@ -249,7 +249,7 @@ GroupSurveyResult GroupSurvey::result() const {
     result.events = m_events;
     if (!m_hasMetadata) {
         result.problem =
-            failure(MessageId::Other, {m_lost.empty() ? "no Metadata response listed a broker" : m_lost}).value();
+            failure(MessageId::Other, {m_lost.empty() ? "no Metadata response listed a broker" : m_lost}).error();
     }
     if (const TopicInfo* topic = m_sources.offsetsTopic(); topic != nullptr && !topic->partitions.empty()) {
         result.offsetsPartitions = static_cast<std::int32_t>(topic->partitions.size());

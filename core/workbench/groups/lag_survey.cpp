@@ -62,7 +62,7 @@ public:
 
     Result<LagSurvey> takeResult(const InvestigationSnapshot& latest) {
         if (const std::optional<Error>& failed = m_lag.failure()) {
-            return tl::unexpected(*failed);
+            return std::unexpected(*failed);
         }
         std::size_t open = 0;
         bool lacksHistory = false;

@@ -113,7 +113,7 @@ Result<void> chooseResetOffsets(const ClusterClient& client, std::vector<OffsetC
                 return failure(MessageId::Other, {fmt::format("ListOffsets of {}-{}: {}", partitions[i].name,
                                                               partitions[i].number, error.error.text())});
             } else {
-                return tl::unexpected<Error>(error.error);
+                return std::unexpected<Error>(error.error);
             }
         }
     }
@@ -220,14 +220,14 @@ Result<OffsetResetter::Current> OffsetResetter::current(const std::string& group
     const ClusterClient client(m_workbench, {m_cancel});
     const auto metadata = client.cluster().waitForOne();
     if (!metadata) {
-        return tl::unexpected<Error>(metadata.error().error);
+        return std::unexpected<Error>(metadata.error().error);
     }
     GroupSurveyOptions survey;
     survey.groups = {group};
     survey.isCancelled = [this] { return m_cancel.isCancelled(); };
     const GroupSurveyResult found = surveyGroups(m_workbench, m_registry, survey);
     if (found.problem || found.groups.empty()) {
-        return tl::unexpected<Error>(found.problem.value_or(failure(MessageId::Cancelled, {}).value()));
+        return std::unexpected<Error>(found.problem.value_or(failure(MessageId::Cancelled, {}).error()));
     }
     if (m_cancel.isCancelled()) {
         return failure(MessageId::Cancelled);
@@ -288,7 +288,7 @@ Result<PastOffsets> OffsetResetter::givenOffsets(const OffsetReset& reset, const
                        {fmt::format("the source group {}: {}", reset.otherGroup, other.error().text())});
     }
     if (!other) {
-        return tl::unexpected<Error>(other.error());
+        return std::unexpected<Error>(other.error());
     }
     for (const auto& [partition, commit] : other->committed) {
         if (commit.offset >= 0) {
@@ -310,7 +310,7 @@ Result<ResetPlan> OffsetResetter::plan(const OffsetReset& reset) const {
     const auto past = now.and_then([&](const Current& cluster) { return givenOffsets(reset, cluster); });
     const auto selected = past.and_then([&](const PastOffsets& then) { return now->select(reset, then); });
     if (!selected) {
-        return tl::unexpected<Error>(selected.error());
+        return std::unexpected<Error>(selected.error());
     }
     if (reset.target == ResetTarget::AsOf && past->committed.empty() && !past->isIncomplete) {
         return failure(MessageId::Other, {"the group had no committed offsets at that time"});
@@ -319,7 +319,7 @@ Result<ResetPlan> OffsetResetter::plan(const OffsetReset& reset) const {
     std::ranges::transform(*selected, std::back_inserter(plan.changes),
                            [&now](const Partition& one) { return now->changeOf(one); });
     if (const auto chosen = chooseResetOffsets(now->client, plan.changes, reset, *past); !chosen) {
-        return tl::unexpected<Error>(chosen.error());
+        return std::unexpected<Error>(chosen.error());
     }
     return plan;
 }
@@ -352,7 +352,7 @@ ResetOutcome OffsetResetter::apply(const ResetPlan& plan, std::chrono::milliseco
         return {.notApplied = plan.changes, .error = now.error()};
     }
     if (const std::string objection = now->objectionTo(plan); !objection.empty()) {
-        return {.notApplied = plan.changes, .error = failure(MessageId::Other, {objection}).value()};
+        return {.notApplied = plan.changes, .error = failure(MessageId::Other, {objection}).error()};
     }
     const auto undoTimeMs = coordinatorTime(*now);
     QThread::msleep(2);  // so that the commit is stamped with a later millisecond

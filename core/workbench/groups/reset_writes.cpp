@@ -88,7 +88,7 @@ private:
             return std::vector(changes.size(), ResetAttempt{error, wasSent, isTransientFailure(error)});
         };
         if (m_cancel.isCancelled()) {
-            return forAll(failure(MessageId::Cancelled).value(), false);
+            return forAll(failure(MessageId::Cancelled).error(), false);
         }
         const auto sending = m_workbench.send(requestFor(apiKey, changes));
         const auto sent = awaitResult(sending, m_cancel, kWriteGracePeriod);
@@ -122,7 +122,7 @@ private:
             }
             if (code == codes.end()) {
                 attempts.push_back(
-                    {.error = failure(MessageId::PartitionNotListed, {api}).value(), .mayBeApplied = true});
+                    {.error = failure(MessageId::PartitionNotListed, {api}).error(), .mayBeApplied = true});
             } else {
                 attempts.push_back(attemptOf(code->second));
             }
@@ -139,7 +139,7 @@ private:
         // A coordinator also returns these when it has appended the commit and cannot confirm its replication.
         const bool mayBeApplied =
             (isRetriable && code != error_code::kCoordinatorLoadInProgress) || code == kUnknownServerError;
-        return {failure(MessageId::Other, {"the coordinator returned " + m_registry.errorName(code)}).value(),
+        return {failure(MessageId::Other, {"the coordinator returned " + m_registry.errorName(code)}).error(),
                 mayBeApplied, isRetriable};
     }
 

@@ -50,7 +50,7 @@ Destinations::TypedAddress& Destinations::typedAddress(const Endpoint& address) 
         view = awaitResult(typed.workbench->connectToCluster(there.settings), m_cancel);
     }
     if (view && view->metadataFailure != nullptr) {
-        view = tl::unexpected(Error(view->metadataFailure->error));
+        view = std::unexpected(Error(view->metadataFailure->error));
     }
     there.view = view.value_or(ClusterView());
     found.clusterId = there.clusterId();

@@ -96,7 +96,7 @@ EffectValue TopicDefaults::ofBroker(std::int32_t broker, const NodeRef& describe
             settings->second = m_out.client()
                                    .settings({{std::to_string(broker), config_resource::kBroker}})
                                    .waitForOne()
-                                   .map(settingsByName);
+                                   .transform(settingsByName);
         }
         if (!m_out.isReadable(settings->second, fmt::format("the defaults of broker {}", broker))) {
             return kUnknownEffectValue;

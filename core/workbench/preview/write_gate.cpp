@@ -78,7 +78,7 @@ Result<void> encodePlannedBody(const PreviewSource& source, const PlannedRequest
                          cluster != nullptr && cluster->fromController);
     });
     if (!body) {
-        return tl::unexpected(body.error());
+        return std::unexpected(body.error());
     }
     if (planned.isPending) {
         encoded.areResourcesKnown &= replacePendingValues(body->draft.root, planned.isPending);
@@ -109,7 +109,7 @@ Result<void> encodePlannedBody(const PreviewSource& source, const PlannedRequest
     }
     // A header may name another API or version, so only the bytes show what the request is.
     return makeRequestFrame(source.registry(), {request.apiKey, version, {}, &*request.header, &body->draft}, choice)
-        .map([&encoded](const RequestFrame& frame) { encoded.frames = *frame.bytes; });
+        .transform([&encoded](const RequestFrame& frame) { encoded.frames = *frame.bytes; });
 }
 
 Result<EncodedRequest> encodePlanned(const PreviewSource& source, const PlannedRequest& planned) {
@@ -125,7 +125,7 @@ Result<EncodedRequest> encodePlanned(const PreviewSource& source, const PlannedR
         preview.apiKey = frameFacts(encoded.frames).apiKey.value_or(-1);
         preview.version = frameFacts(encoded.frames).apiVersion.value_or(-1);
     } else if (const auto done = encodePlannedBody(source, planned, encoded); !done && !planned.isPending) {
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     }
     const ApiInfo* api = registry.api(preview.apiKey);
     preview.api = api != nullptr ? api->name : "API " + std::to_string(preview.apiKey);
@@ -212,12 +212,12 @@ Result<std::vector<WritePreview>> reviewWrites(const PreviewSource& source, cons
     while (auto planned = requests()) {
         auto encoded = cancel.isCancelled() ? failure(MessageId::Cancelled) : encodePlanned(source, *planned);
         if (!encoded) {
-            return tl::unexpected(encoded.error());
+            return std::unexpected(encoded.error());
         }
         if (!encoded->preview.change.empty() && !encoded->faithful) {
             Error refusal = encoded->faithful.error();
             refusal.path = planned->origin.label;
-            return tl::unexpected(std::move(refusal));
+            return std::unexpected(std::move(refusal));
         }
         if (encoded->preview.change.empty() && !planned->origin.label.empty()) {
             continue;

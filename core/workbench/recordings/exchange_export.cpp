@@ -69,7 +69,7 @@ public:
     void run(const std::string& path) {
         m_progress.masked = static_cast<std::uint64_t>(std::ranges::count_if(m_what.exchanges, isMasked));
         auto output = OutputFile::toFile(path);
-        Result<void> done = output ? write(*output) : tl::unexpected<Error>(output.error());
+        Result<void> done = output ? write(*output) : std::unexpected<Error>(output.error());
         if (done && !m_promise.isCanceled()) {
             done = output->finish();
             m_progress.isDone = done.has_value();
@@ -150,7 +150,7 @@ private:
             *m_what.registry, std::make_shared<const MemoryByteSource>(recordingOf(m_what, isCancelled)),
             std::move(options));
         if (!selection) {
-            return tl::unexpected<Error>(selection.error());
+            return std::unexpected<Error>(selection.error());
         }
         CancelToken cancel;
         const auto put = [&](ByteView bytes) -> Result<void> {
@@ -161,7 +161,7 @@ private:
         };
         const auto done = exportPcapng(*selection, put, cancel);
         if (!done) {
-            return tl::unexpected<Error>(done.error());
+            return std::unexpected<Error>(done.error());
         }
         m_progress.written = done->exchanges;
         m_progress.missing = done->leftOutAnswers + done->unreadable;

@@ -16,7 +16,7 @@ OpenedHistory openHistoryFile(const std::string& path, const SchemaRegistry& reg
     std::error_code code;
     std::filesystem::create_directories(std::filesystem::path(path).parent_path(), code);
     return ExchangeHistory::open(path, registry, {{}, limits, beginningRun({}, false)})
-        .map([](std::unique_ptr<ExchangeHistory> opened) { return std::shared_ptr(std::move(opened)); });
+        .transform([](std::unique_ptr<ExchangeHistory> opened) { return std::shared_ptr(std::move(opened)); });
 }
 
 std::string sideHistoryPath(const std::string& path, int number) {

@@ -209,7 +209,7 @@ void RecordingReplay::send(ReplayOutcome& outcome) {
     if (result) {
         outcome.error = result->error();
     } else if (m_mayHaveSent) {
-        outcome.error = failure(MessageId::Cancelled).value();
+        outcome.error = failure(MessageId::Cancelled).error();
     } else {
         outcome.notSent = "the replay was stopped";
     }

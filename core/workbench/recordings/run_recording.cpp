@@ -25,7 +25,7 @@ Result<std::unique_ptr<RunRecording>> RunRecording::begin(const std::string& pat
     const SchemaRegistry& registry = settings.registry != nullptr ? *settings.registry : SchemaRegistry::embedded();
     auto writer = RecordingWriter::open(path, registry, beginningRun(settings, keepsSecrets), settings.limits);
     if (!writer) {
-        return tl::unexpected<Error>(writer.error());
+        return std::unexpected<Error>(writer.error());
     }
     return std::unique_ptr<RunRecording>(new RunRecording(std::move(store), std::move(*writer)));
 }

@@ -20,7 +20,7 @@ std::optional<FetchProblem> LatestTopicSource::read(const TopicSink& sink) {
         const std::uint64_t keys = counts.latest + counts.tombstones;
         const std::string what = fmt::format("the memory for the latest records of {} key{} ({} bytes)", keys,
                                              keys == 1 ? "" : "s", m_shared.peakBytes);
-        m_refusal = failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_shared.maxBytes)}).value();
+        m_refusal = failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_shared.maxBytes)}).error();
         return FetchProblem{*m_refusal};
     }
     counts.isIncomplete = isStopped || (problem && !partitions.empty()) || hasMissedRecords();

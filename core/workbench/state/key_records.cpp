@@ -27,7 +27,7 @@ Result<std::optional<KeyRecords>> keyRecordsOf(const PartitionHistory& history, 
     }
     ObjectHistory followed(history.reader(), history.facts(), std::move(wanted), nameOf, history.limits());
     if (const auto read = history.follow(*subject, first, followed, cancel); !read) {
-        return tl::unexpected<Error>(read.error());
+        return std::unexpected<Error>(read.error());
     }
     if (const TopicNameOf better = followed.betterNames()) {
         return keyRecordsOf(history, offset, better, cancel);

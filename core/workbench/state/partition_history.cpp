@@ -168,13 +168,13 @@ std::int64_t PartitionHistory::firstOffset() const {
 Result<std::shared_ptr<TopicState>> PartitionHistory::rebuilt(std::int64_t offset, const CancelToken& cancel) const {
     std::shared_ptr<TopicState> state = makeTopicState(m_reader, m_topic, m_partition, m_limits);
     if (const auto taken = takeCheckpoint(*state); !taken) {
-        return tl::unexpected<Error>(taken.error());
+        return std::unexpected<Error>(taken.error());
     }
     if (offset < firstOffset()) {
         return state;
     }
     const auto made = m_history.rebuild(offset, m_batches, *state, {}, cancel);
-    return made ? Result<std::shared_ptr<TopicState>>(state) : tl::unexpected<Error>(made.error());
+    return made ? Result<std::shared_ptr<TopicState>>(state) : std::unexpected<Error>(made.error());
 }
 
 Result<RecordedState> PartitionHistory::at(std::int64_t offset, std::int64_t before, const CancelToken& cancel) const {
@@ -186,7 +186,7 @@ Result<RecordedState> PartitionHistory::at(std::int64_t offset, std::int64_t bef
     const auto now = rebuilt(offset, cancel);
     const auto earlier = now ? rebuilt(before, cancel) : now;
     if (!earlier) {
-        return tl::unexpected<Error>(earlier.error());
+        return std::unexpected<Error>(earlier.error());
     }
     RecordedState moment;
     moment.offset = offset;

@@ -12,14 +12,14 @@ Result<ByteView> BatchBytes::open(const TopicBatch& batch) {
     if (m_file == nullptr || m_path != batch.place.path) {
         auto file = reopenInput(path);
         if (!file) {
-            return tl::unexpected<Error>(file.error());
+            return std::unexpected<Error>(file.error());
         }
         m_file = std::move(*file);
         m_path = batch.place.path;
     }
     auto bytes = m_file->bytes(batch.place.position, batch.size);
     if (!bytes) {
-        return tl::unexpected<Error>(bytes.error());
+        return std::unexpected<Error>(bytes.error());
     }
     if (bytes->size() < batch.size) {
         return failure(MessageId::FileUnreadable, {path, "the batch is no longer in the file"});

@@ -25,7 +25,7 @@ constexpr std::chrono::milliseconds kPauseForEnd{250};
 constexpr int kWaitMs = 500;
 constexpr int kFetchBytes = 4 * 1024 * 1024;
 
-tl::unexpected<Error> otherError(std::string sentence) {
+std::unexpected<Error> otherError(std::string sentence) {
     return failure(MessageId::Other, {std::move(sentence)});
 }
 
@@ -150,13 +150,13 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::take(const SendResult& 
 
 MetadataLogReading::Taken MetadataLogReading::takeFailure(const Error& error) {
     const bool mayPass = error.id != MessageId::AnswerMalformed && error.id != MessageId::Cancelled;
-    return m_hasFetched && mayPass ? findLeaderAgain(error) : tl::unexpected<Error>(error);
+    return m_hasFetched && mayPass ? findLeaderAgain(error) : std::unexpected<Error>(error);
 }
 
 MetadataLogReading::Taken MetadataLogReading::findLeaderAgain(const Error& why) {
     m_retries = std::min(m_retries, INT_MAX - 1) + 1;
     if (m_retries > kMaxLeaderRetries && !(m_options.follow && m_hasFetched)) {
-        return tl::unexpected<Error>(why);
+        return std::unexpected<Error>(why);
     }
     m_outage = m_outage.value_or(why);
     m_pause = m_retries > 1 ? kPauseForEnd : std::chrono::milliseconds(0);
@@ -169,7 +169,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::refused(std::int64_t er
     const std::string name = m_registry.errorName(static_cast<int>(errorCode));
     const ErrorCodeInfo* info = m_registry.errorCode(static_cast<int>(errorCode));
     if (isOtherLeader(errorCode) || (m_hasFetched && info != nullptr && info->retriable)) {
-        return findLeaderAgain(otherError(fmt::format("{} failed: {}", what, name)).value());
+        return findLeaderAgain(otherError(fmt::format("{} failed: {}", what, name)).error());
     }
     if (errorCode == error_code::kClusterAuthorizationFailed) {
         return otherError(
@@ -206,7 +206,7 @@ Result<std::optional<MetadataPiece>> MetadataLogReading::takeQuorum(const NodeRe
     m_leader = static_cast<std::int32_t>(integerField(*partition, "leaderId", -1));
     m_leaderEpoch = static_cast<std::int32_t>(integerField(*partition, "leaderEpoch", -1));
     if (m_leader < 0) {
-        return takeFailure(otherError("the quorum has no leader").value());
+        return takeFailure(otherError("the quorum has no leader").error());
     }
     m_end = m_end < 0 ? integerField(*partition, "highWatermark", -1) : m_end;
     if (m_end < 0) {

@@ -88,7 +88,7 @@ Result<SchemaCatalog> readSchemaPath(const std::string& path, const Limits& limi
         }
     }
     if (const auto added = catalog.isEmpty() ? catalog.addFolder(path) : Result<void>(); !added) {
-        return tl::unexpected(added.error());
+        return std::unexpected(added.error());
     }
     return catalog.isEmpty() ? failure(MessageId::FileUnreadable,
                                        {path, "it has no .avsc, .proto or .json files, and no records of _schemas"})

@@ -206,7 +206,7 @@ private:
 Result<ExportedRows> exportRows(const TopicExport& what, const std::string& path, const CancelToken& cancel) {
     auto file = OutputFile::toFile(path);
     if (!file) {
-        return tl::unexpected(file.error());
+        return std::unexpected(file.error());
     }
     file->makePrivate();
     Result<void> written;
@@ -226,7 +226,7 @@ Result<ExportedRows> exportRows(const TopicExport& what, const std::string& path
             }
         }
     }
-    return written.and_then([&] { return file->write(out); }).and_then([&] { return file->finish(); }).map([&] {
+    return written.and_then([&] { return file->write(out); }).and_then([&] { return file->finish(); }).transform([&] {
         return done;
     });
 }

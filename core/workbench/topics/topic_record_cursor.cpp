@@ -5,7 +5,7 @@ namespace brokerscope {
 Result<ByteBuffer> batchBytes(const TopicBatch& batch) {
     BatchBytes reader;
     const auto bytes = reader.open(batch);
-    return bytes ? Result<ByteBuffer>(ByteBuffer(bytes->begin(), bytes->end())) : tl::unexpected<Error>(bytes.error());
+    return bytes ? Result<ByteBuffer>(ByteBuffer(bytes->begin(), bytes->end())) : std::unexpected<Error>(bytes.error());
 }
 
 bool TopicRecordCursor::open(const TopicBatch& batch) {

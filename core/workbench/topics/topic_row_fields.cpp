@@ -192,10 +192,10 @@ Result<Filter> parseRowFilter(std::string_view text, const TopicRowContext& cont
     std::ranges::transform(kRowColumns, std::back_inserter(names), &RowColumn::name);
     const std::string nearest = nearestName(name, names);
     const std::size_t at = text.find(name);
-    return tl::unexpected(Error{MessageId::UnknownField,
-                                {name, nearest.empty() ? "" : "; nearest: " + nearest},
-                                ByteSpan{BufferId::Main, at == std::string_view::npos ? 0 : at, name.size()},
-                                {}});
+    return std::unexpected(Error{MessageId::UnknownField,
+                                 {name, nearest.empty() ? "" : "; nearest: " + nearest},
+                                 ByteSpan{BufferId::Main, at == std::string_view::npos ? 0 : at, name.size()},
+                                 {}});
 }
 
 std::string bareColumnOf(const Filter& filter) {

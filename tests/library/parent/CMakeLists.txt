@@ -1,5 +1,5 @@
 # A project that has Brokerscope as a sub-project, and builds the examples with it.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(parent LANGUAGES CXX)
 enable_testing()
 

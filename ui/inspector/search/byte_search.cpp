@@ -38,14 +38,14 @@ std::uint8_t folded(std::uint8_t byte) {
 
 Result<BytePattern> hexPattern(std::string_view text) {
     if (text.find('?') == std::string_view::npos) {
-        return fromHex(text).map([](ByteBuffer&& bytes) { return BytePattern{std::move(bytes), {}}; });
+        return fromHex(text).transform([](ByteBuffer&& bytes) { return BytePattern{std::move(bytes), {}}; });
     }
     // No digit that could be taken for a prefix.
     std::string digits(text);
     std::ranges::replace(digits, '?', 'f');
     auto bytes = fromHex(digits);
     if (!bytes) {
-        return tl::unexpected<Error>(bytes.error());
+        return std::unexpected<Error>(bytes.error());
     }
     std::string counted;
     for (std::size_t i = 0; i < text.size(); ++i) {

@@ -19,7 +19,7 @@ Result<std::unique_ptr<SearchWalk>> searchWalkFor(const SearchQuery& query, cons
     const std::string text = query.text.toStdString();
     auto pattern = query.mode == SearchMode::Hex ? hexPattern(text) : BytePattern{{text.begin(), text.end()}, {}};
     if (!pattern) {
-        return tl::unexpected<Error>(pattern.error());
+        return std::unexpected<Error>(pattern.error());
     }
     return std::make_unique<ByteSearch>(std::move(*pattern), query, cancel, progress);
 }
@@ -48,7 +48,7 @@ Result<SearchResult> searchMessage(OpenDocument& searchable, const SearchQuery& 
     if (query.text.isEmpty()) {
         return SearchResult();
     }
-    return searchWalkFor(query, cancel, progress).map([&](const auto& walk) { return walk->run(searchable); });
+    return searchWalkFor(query, cancel, progress).transform([&](const auto& walk) { return walk->run(searchable); });
 }
 
 Result<SearchMatches> countMatches(OpenDocument& searchable, SearchQuery query, const CancelToken& cancel,
@@ -58,7 +58,7 @@ Result<SearchMatches> countMatches(OpenDocument& searchable, SearchQuery query, 
     }
     query.from.clear();
     query.backwards = false;
-    return searchWalkFor(query, cancel, progress).map([&](const auto& walk) { return walk->count(searchable); });
+    return searchWalkFor(query, cancel, progress).transform([&](const auto& walk) { return walk->count(searchable); });
 }
 
 Result<SearchResult> searchOffset(const OpenDocument& document, BufferId buffer, const QString& text) {

@@ -12,8 +12,7 @@ namespace brokerscope {
 // Of a header: TableColumn::id. keepColumnWidths() reads it.
 inline constexpr int kColumnIdRole = Qt::UserRole;
 
-// Everything about one column of a table of `Row`s. In a list, name this type or give `other`: g++ 12 crashes
-// otherwise.
+// Everything about one column of a table of `Row`s.
 template <class Row>
 struct TableColumn {
     using Text = std::function<QString(const Row&)>;

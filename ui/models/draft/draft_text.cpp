@@ -28,9 +28,9 @@ QString textOf(const std::string& bytes) {
     return QString::fromStdString(displayUtf8(asBytes(bytes)));
 }
 
-tl::unexpected<Error> invalid(const FieldSpec& field, const QString& text, const char* expected) {
+std::unexpected<Error> invalid(const FieldSpec& field, const QString& text, const char* expected) {
     Error error{MessageId::InvalidValue, {field.name, text.toStdString(), expected}, std::nullopt, {}};
-    return tl::unexpected<Error>(std::move(error));
+    return std::unexpected<Error>(std::move(error));
 }
 
 FilterLiteral::Unit unitOfField(const FieldSpec& field) {
@@ -106,7 +106,7 @@ Result<DraftValue> bytesFrom(const FieldSpec& field, const QVariant& given) {
     auto bytes = fromHex(given.toString().toStdString());
     if (!bytes) {
         bytes.error().path = field.jsonName;
-        return tl::unexpected<Error>(bytes.error());
+        return std::unexpected<Error>(bytes.error());
     }
     return DraftValue(std::move(*bytes));
 }

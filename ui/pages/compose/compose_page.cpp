@@ -92,7 +92,7 @@ ComposePage::~ComposePage() {
 }
 
 void ComposePage::createParts() {
-    m_tabs = new TabController(m_current, *m_request, target(), *m_delivery, m_response->inspector(), this);
+    m_tabs = new TabController(m_current, *m_request, target(), *m_delivery, this);
     m_assertions = new AssertionList(m_current, *m_response, [this] { return m_collection->variables(); });
     m_response->inspector().addBelowTitle(&m_response->outcome());  // above the assertions
     m_opener = new ExchangeOpener(m_current, *m_tabs, *m_messages, this);

@@ -55,7 +55,7 @@ void LastResponses::lookUp(const SharedTab& tab) {
         return;
     }
     const auto loading = onPool([load = m_history.loader(), id, context = m_current.context().frozen()] {
-        return load(id).map([&context](const std::shared_ptr<const Exchange>& exchange) {
+        return load(id).transform([&context](const std::shared_ptr<const Exchange>& exchange) {
             return historyResponse(exchange, requestTree(context.registry(), *exchange, {}, context.limits()),
                                    responseTree(context.registry(), *exchange, {}, context.limits()));
         });

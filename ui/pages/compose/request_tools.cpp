@@ -104,7 +104,7 @@ Result<ValueDraft> withValues(const ValueDraft& typed, const VariableScope& scop
     return CommentedJson::parse(json)
         .and_then([&scope](const CommentedJson& text) { return expandJson(text, lookUpIn(scope)); })
         .and_then([&typed](const JsonExpansion& expanded) { return bodyFromJson(typed.spec, expanded.text); })
-        .map([](DraftWithRemarks read) { return std::move(read.draft); });
+        .transform([](DraftWithRemarks read) { return std::move(read.draft); });
 }
 
 bool changesTopics(const SchemaRegistry& registry, const Exchange& exchange) {
@@ -489,7 +489,7 @@ bool RequestTools::askAboutVariables() {
     const VariableScope scope = m_parts.collection.variables();
     const auto header = std::make_shared<const Result<ValueDraft>>(withValues(draft.writtenHeader(), scope));
     const auto body = std::make_shared<const Result<ValueDraft>>(*header ? withValues(draft.body(), scope)
-                                                                         : tl::unexpected(header->error()));
+                                                                         : std::unexpected(header->error()));
     MessageBar& messages = m_parts.messages;
     const QString environment = m_parts.collection.environment().currentData().toString();
     const QString undo = tr("Undo restores the variables.");

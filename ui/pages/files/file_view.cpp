@@ -51,7 +51,7 @@ ReadBatch readBatch(const std::string& path, std::uint64_t position, std::uint64
         return {};
     }
     const auto source = openInput(path, limits);
-    auto bytes = source ? (*source)->bytes(position, size) : Result<ByteBuffer>(tl::unexpected<Error>(source.error()));
+    auto bytes = source ? (*source)->bytes(position, size) : Result<ByteBuffer>(std::unexpected<Error>(source.error()));
     if (!bytes) {
         return {nullptr, QString::fromStdString(bytes.error().text())};
     }

@@ -18,7 +18,7 @@ Result<Specs> specsWhere(const SchemaRegistry& registry, Predicate predicate) {
         if (predicate(registry.definitions()[i])) {
             const auto spec = registry.definition(i);
             if (!spec) {
-                return tl::unexpected(spec.error());
+                return std::unexpected(spec.error());
             }
             specs.push_back(*spec);
         }
@@ -26,7 +26,7 @@ Result<Specs> specsWhere(const SchemaRegistry& registry, Predicate predicate) {
     return specs;
 }
 
-tl::unexpected<Error> unknownPath(std::string_view overlay, std::string_view message, std::string_view path) {
+std::unexpected<Error> unknownPath(std::string_view overlay, std::string_view message, std::string_view path) {
     return failure(MessageId::OverlayInvalid,
                    {std::string(overlay), std::string(message), fmt::format("no field \"{}\"", path)});
 }
@@ -62,7 +62,7 @@ Result<void> checkApi(int apiKey, const ApiFacts& facts, const SchemaRegistry& r
         return head.type == MessageType::Request && head.apiKey == apiKey;
     });
     if (!specs) {
-        return tl::unexpected(specs.error());
+        return std::unexpected(specs.error());
     }
     for (const std::string& path : pathsOf(facts)) {
         if (std::none_of(specs->begin(), specs->end(),
@@ -82,7 +82,7 @@ bool hasFields(const StructSpec* structure, const EndpointFacts& facts) {
 Result<void> checkEndpoint(const EndpointFacts& facts, const SchemaRegistry& registry) {
     const auto specs = specsWhere(registry, [&](const DefinitionHead& head) { return head.name == facts.message; });
     if (!specs) {
-        return tl::unexpected(specs.error());
+        return std::unexpected(specs.error());
     }
     const bool known = std::any_of(specs->begin(), specs->end(), [&](const auto& spec) {
         return hasFields(structAt(*spec, facts.structPath), facts);

@@ -12,7 +12,7 @@
 namespace brokerscope {
 namespace {
 
-tl::unexpected<Error> refuseRule(const FieldRule& rule, std::string reason) {
+std::unexpected<Error> refuseRule(const FieldRule& rule, std::string reason) {
     return failure(MessageId::OverlayInvalid, {rule.file, rule.place, std::move(reason)});
 }
 
@@ -83,7 +83,7 @@ Result<void> checkHeaderVersions(const MessageSpec& spec, const SchemaRegistry& 
     const char* header = spec.type == MessageType::Request ? "RequestHeader" : "ResponseHeader";
     for (const auto& [versions, target] : spec.headerVersions) {
         if (const auto layout = registry.layout(header, target, {{}, true}); !layout) {
-            return tl::unexpected(layout.error());
+            return std::unexpected(layout.error());
         }
     }
     return {};
@@ -93,7 +93,7 @@ Result<void> checkHeaderVersions(const MessageSpec& spec, const SchemaRegistry& 
 
 Result<void> validateFieldRules(const std::vector<OverlayText>& texts, const SchemaRegistry& registry) {
     if (const auto meanings = FieldMeanings::read(texts); !meanings) {
-        return tl::unexpected(meanings.error());
+        return std::unexpected(meanings.error());
     }
     MeaningTables tables;
     std::vector<FieldRule> rules;

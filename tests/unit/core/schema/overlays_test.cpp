@@ -104,7 +104,7 @@ TEST(Overlays, KnowEndpoints) {
 std::string overlayRefusal(std::string_view overlay) {
     const SchemaRegistry& registry = SchemaRegistry::embedded();
     const auto read = readOverlayTables({{"some.json", overlay}}, registry);
-    const auto status = read ? validateOverlayTables(*read, registry) : tl::unexpected(read.error());
+    const auto status = read ? validateOverlayTables(*read, registry) : std::unexpected(read.error());
     if (status) {
         return "accepted";
     }

@@ -144,7 +144,7 @@ TEST(QuotedValues, APasswordKeepsThemUntilItIsRefused) {
     EXPECT_EQ(ClientConfig::parse(file, "f").value().text("sasl.password"), "\"hunter\"");
     EXPECT_EQ(refusalsIn(file), "");
     for (const Error& error :
-         {plainMechanism("u", "\"hunter\"")->explainRefusal("no"), wrongStorePassword("store", "'hunter'").value()}) {
+         {plainMechanism("u", "\"hunter\"")->explainRefusal("no"), wrongStorePassword("store", "'hunter'").error()}) {
         EXPECT_THAT(error.text(), AllOf(HasSubstr("password begins and ends with a quote"), Not(HasSubstr("hunter"))));
     }
     EXPECT_THAT(plainMechanism("u", "\"hunter")->explainRefusal("no").text(), Not(HasSubstr("quote")));

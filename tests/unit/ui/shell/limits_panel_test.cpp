@@ -56,9 +56,9 @@ TEST(WindowMessages, ARefusalSaysWhereTheLimitIsChanged) {
     installWindowMessages();
     EXPECT_EQ(refused.text(),
               "size 104857601 exceeds the \"frame\" limit of 104857600 (raise it in Settings > Limits)");
-    EXPECT_EQ(failure(MessageId::LimitExceeded, {"ratio", "30000", "20000"}).value().text(),
+    EXPECT_EQ(failure(MessageId::LimitExceeded, {"ratio", "30000", "20000"}).error().text(),
               "30000 exceeds the \"ratio\" limit of 20000 (raise it in Settings > Limits)");
-    EXPECT_EQ(failure(MessageId::UnknownApiKey, {"95"}).value().text().find("Limits"), std::string::npos);
+    EXPECT_EQ(failure(MessageId::UnknownApiKey, {"95"}).error().text().find("Limits"), std::string::npos);
     installMessageTranslator(nullptr);
 }
 

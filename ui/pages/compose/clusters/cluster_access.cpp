@@ -220,7 +220,7 @@ void ClusterAccess::connectSecond(const std::shared_ptr<Link>& link, const Secon
         settings = link->complete->clusterSettings();
     }
     if (!settings) {
-        done(reachedSecond(*link, tl::unexpected(settings.error())));
+        done(reachedSecond(*link, std::unexpected(settings.error())));
         return;
     }
     settings->readOnly = profile->readOnly;

@@ -63,7 +63,7 @@ std::vector<FileRemark> ReadCollection::problemsOf(const std::string& file) cons
 Result<std::shared_ptr<const ReadCollection>> readCollection(const std::string& path, const CollectionTerms& terms) {
     auto collection = Collection::open(path);
     if (!collection) {
-        return tl::unexpected<Error>(collection.error());
+        return std::unexpected<Error>(collection.error());
     }
     auto read = std::make_shared<ReadCollection>();
     read->collection = std::make_shared<const Collection>(std::move(*collection));

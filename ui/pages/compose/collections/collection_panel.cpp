@@ -32,24 +32,24 @@ struct OpenedText {
     std::string text;  // of the file
     std::shared_ptr<const OpenedRequestFile> file;
 };
-using OpenedShared = tl::expected<OpenedText, std::vector<FileRemark>>;
+using OpenedShared = std::expected<OpenedText, std::vector<FileRemark>>;
 
 OpenedShared openCollectedFile(const ReadCollection& read, const std::string& file, const CollectionTerms& terms,
                                const BrokerVersions* versions) {
     std::size_t index = 0;
     const CollectedChain* chain = read.chainOf(file, index);
     if (chain == nullptr) {
-        return tl::unexpected<std::vector<FileRemark>>(read.problemsOf(file));
+        return std::unexpected<std::vector<FileRemark>>(read.problemsOf(file));
     }
     auto variables = collectionVariables(*read.collection, terms);
     if (!variables) {
-        return tl::unexpected<std::vector<FileRemark>>({variables.error()});
+        return std::unexpected<std::vector<FileRemark>>({variables.error()});
     }
     auto opened = openRequestFile(*chain, index, std::move(*variables), terms.context, [&](int apiKey) {
         return startingVersion(*terms.context.registry, versions, apiKey);
     });
     if (!opened) {
-        return tl::unexpected<std::vector<FileRemark>>(std::move(opened.error()));
+        return std::unexpected<std::vector<FileRemark>>(std::move(opened.error()));
     }
     const RequestFile& content = chain->requests[index].content;
     if (std::optional<ValueDraft>& body = opened->request.body) {

@@ -158,7 +158,7 @@ void CollectionRunner::prepare(const QString& file, const std::optional<ClusterP
         [path = file.isEmpty() ? m_panel.path().toStdString() : file.toStdString(), clusters,
          terms = m_panel.terms(file.toStdString()),
          secondTerms = m_panel.terms(file.toStdString(), true)](const CancelToken& /*cancel*/) {
-            return readCollection(path, terms).map([&](const std::shared_ptr<const ReadCollection>& read) {
+            return readCollection(path, terms).transform([&](const std::shared_ptr<const ReadCollection>& read) {
                 return PreparedRun{
                     read, clusters ? std::make_shared<const SecondRun>(planSecondRun(*read, secondTerms, *clusters))
                                    : nullptr};

@@ -126,7 +126,7 @@ QFuture<Result<SendResult>> Conversations::send(const Conversation& conversation
                                                 bool isBackground, std::chrono::milliseconds timeout) {
     auto prepared = request(conversation, step);
     if (!prepared) {
-        return onPool([error = prepared.error()] { return Result<SendResult>(tl::unexpected(error)); });
+        return onPool([error = prepared.error()] { return Result<SendResult>(std::unexpected(error)); });
     }
     SendRequest sent;
     sent.apiKey = prepared->apiKey;

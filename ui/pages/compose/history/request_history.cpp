@@ -65,7 +65,7 @@ RequestHistory::Loader RequestHistory::loader() const {
     return [file = std::weak_ptr(m_file), names = m_topicNames](HistoryId id) {
         const auto history = file.lock();
         auto loaded = history != nullptr ? history->load(id) : failure(MessageId::Other, {"the history is closed"});
-        return std::move(loaded).map([&names](RecordedExchange recorded) {
+        return std::move(loaded).transform([&names](RecordedExchange recorded) {
             Exchange& exchange = recorded.exchange;
             useNamesIfNoneStored(exchange, names);
             exchange.isRequestMasked = recorded.isRequestMasked;

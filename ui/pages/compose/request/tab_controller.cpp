@@ -7,7 +7,6 @@
 #include "core/text/exchanges/cell_text.h"
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/draft_form.h"
-#include "ui/inspector/inspector.h"
 #include "ui/models/base/pool_release.h"
 #include "ui/pages/compose/request/delivery_bar.h"
 #include "ui/pages/compose/request/request_pane.h"
@@ -58,13 +57,12 @@ std::string requestSubject(const NodeRef& node, const CellText& text, bool isRes
 }  // namespace
 
 TabController::TabController(CurrentTab& current, RequestPane& request, TargetBox& target, DeliveryBar& delivery,
-                             Inspector& response, QWidget* parent)
+                             QWidget* parent)
     : QObject(parent)
     , m_current(current)
     , m_request(request)
     , m_target(target)
     , m_delivery(delivery)
-    , m_response(response)
     , m_bar(new RequestTabBar(current.context().registry(), parent))
     , m_store(current.context().registry(), [this] { return collect(); }) {
     connect(m_bar, &RequestTabBar::selected, this, &TabController::select);

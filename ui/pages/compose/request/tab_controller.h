@@ -7,7 +7,6 @@
 namespace brokerscope {
 
 class DeliveryBar;
-class Inspector;
 class RequestPane;
 class TargetBox;
 
@@ -17,8 +16,7 @@ class TabController : public QObject {
     Q_OBJECT
 
 public:
-    TabController(CurrentTab& current, RequestPane& request, TargetBox& target, DeliveryBar& delivery,
-                  Inspector& response, QWidget* parent);
+    TabController(CurrentTab& current, RequestPane& request, TargetBox& target, DeliveryBar& delivery, QWidget* parent);
 
     RequestTabBar& bar() const { return *m_bar; }
     TabStore& store() { return m_store; }
@@ -73,7 +71,6 @@ private:
     RequestPane& m_request;
     TargetBox& m_target;
     DeliveryBar& m_delivery;
-    Inspector& m_response;
     RequestTabBar* m_bar;
     QList<SharedTab> m_closed;
     bool m_isLoading = false;

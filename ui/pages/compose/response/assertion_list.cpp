@@ -81,7 +81,7 @@ std::vector<AssertionList::Checked> AssertionList::check(const std::vector<std::
             messages.response.isValid()) {
             const auto records = assertedRecords(messages.response, context.limits());
             messages.records = records.value_or(NodeRef());
-            expectation = records ? expectation : tl::unexpected(records.error());
+            expectation = records ? expectation : std::unexpected(records.error());
         }
         if (expectation) {
             checked.result = expectation->check(messages, context.registry());

@@ -19,7 +19,7 @@ const SchemaChoice kResponsesWithPreviews{{}, true};
 
 // Errors: those of SchemaRegistry::response().
 Result<ComposedRequest> blankResponse(const SchemaRegistry& registry, int apiKey, int version) {
-    return registry.response(apiKey, version, kResponsesWithPreviews).map([&](const auto& layout) {
+    return registry.response(apiKey, version, kResponsesWithPreviews).transform([&](const auto& layout) {
         return ComposedRequest{.apiKey = static_cast<std::int16_t>(apiKey),
                                .version = static_cast<std::int16_t>(version),
                                .header = ValueDraft::fromDefaults(*registry.spec("ResponseHeader")),
@@ -91,7 +91,7 @@ Result<ResponseCopy> copyOfResponse(const ReadingContext& context, const std::sh
     }
     const MessageLayout& layout = *response->layouts.back();
     return blankResponse(context.registry(), layout.spec->apiKey.value_or(-1), layout.version)
-        .map([&](ComposedRequest blank) {
+        .transform([&](ComposedRequest blank) {
             FrameBytes frame = wholeFrameOf(context.registry(), response, blank);
             return copyOfFrame(context, std::move(blank), std::move(frame));
         });
@@ -101,7 +101,7 @@ Result<ResponseCopy> exampleResponse(const ReadingContext& context, int apiKey, 
                                      const std::shared_ptr<const ValueTree>& request, bool keepsNames) {
     constexpr std::int16_t kNoError = 0;
     const SchemaRegistry& registry = context.registry();
-    return blankResponse(registry, apiKey, version).map([&](ComposedRequest blank) {
+    return blankResponse(registry, apiKey, version).transform([&](ComposedRequest blank) {
         FrameBytes frame = request ? errorResponse(registry, kResponsesWithPreviews, *request, kNoError) : nullptr;
         if (frame != nullptr && !keepsNames) {
             frame = editFrame(*decodeResponseFrame(registry, apiKey, version, frame, kResponsesWithPreviews),

@@ -97,7 +97,7 @@ Result<SendRequest> RequestSender::secondRequest() {
     if (request.header) {
         request.header = m_current.draft().writtenHeader().clone();  // its profile has its own client id
     }
-    return clusters()->adaptToSecond(request).map([&request] { return std::move(request); });
+    return clusters()->adaptToSecond(request).transform([&request] { return std::move(request); });
 }
 
 std::optional<SendRequest> RequestSender::stampedRequest() {

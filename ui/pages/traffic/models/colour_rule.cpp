@@ -7,7 +7,7 @@ namespace brokerscope {
 Result<ColourRule> ColourRule::parse(const SchemaRegistry& registry, const QString& text, int tint) {
     auto filter = TrafficFilter::parse(registry, text);
     if (!filter) {
-        return tl::unexpected(filter.error());
+        return std::unexpected(filter.error());
     }
     if (filter->filter == nullptr || filter->looksAtRow || filter->filter->usesPaths()) {
         return failure(

@@ -121,7 +121,7 @@ Result<TrafficFilter> TrafficFilter::parse(const SchemaRegistry& registry, const
     const FilterVocabulary vocabulary = trafficVocabulary(registry);
     auto parsed = Filter::parse(text.toStdString(), vocabulary);
     if (!parsed) {
-        return tl::unexpected<Error>(parsed.error());
+        return std::unexpected<Error>(parsed.error());
     }
     TrafficFilter filter;
     if (parsed->isEmpty()) {

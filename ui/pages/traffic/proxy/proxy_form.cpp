@@ -53,10 +53,12 @@ ProxyForm::ProxyForm(QWidget* parent)
 Result<ProxySettings> ProxyForm::settings(const ClusterSettings& upstream) {
     const std::string advertised = m_advertised->text().trimmed().toStdString();
     return parseListenAddress(m_listen->text().trimmed().toStdString()).and_then([&](const Endpoint& listen) {
-        return askForTls(advertised.empty() ? listen.host : advertised).map([&](std::shared_ptr<const TlsContext> tls) {
-            return ProxySettings{
-                upstream, listen, advertised, m_allowsRemote->isChecked(), m_passesSasl->isChecked(), std::move(tls)};
-        });
+        return askForTls(advertised.empty() ? listen.host : advertised)
+            .transform([&](std::shared_ptr<const TlsContext> tls) {
+                return ProxySettings{
+                    upstream,      listen, advertised, m_allowsRemote->isChecked(), m_passesSasl->isChecked(),
+                    std::move(tls)};
+            });
     });
 }
 

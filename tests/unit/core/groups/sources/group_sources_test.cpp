@@ -134,7 +134,7 @@ TEST(GroupSources, ARecordedLossOfTheCoordinatorIsABlindTime) {
     Exchange outage = exchangeOf(nullptr, nullptr, 1'400, 0);
     outage.brokerId = -1;  // a bootstrap address is known by no id
     outage.internal = true;
-    outage.failure = TransportError{failure(MessageId::ConnectRefused).value(), {}};
+    outage.failure = TransportError{failure(MessageId::ConnectRefused).error(), {}};
     for (const Endpoint& broker : {Endpoint{"other", 9092}, described.broker}) {
         outage.broker = broker;
         sources.exchange(outage, events);
@@ -149,7 +149,7 @@ TEST(GroupSources, ARecordedLossOfAFetchIsNoBlindTime) {
     sources.exchange(toldExchanges()[1], events);
     Exchange lost = exchangeOf("Fetch", 12, "{}", "", 1'200, 0);
     lost.internal = true;
-    lost.failure = TransportError{failure(MessageId::ConnectionClosed).value(), {}};
+    lost.failure = TransportError{failure(MessageId::ConnectionClosed).error(), {}};
     events.clear();
     sources.exchange(lost, events);
     EXPECT_TRUE(events.empty());

@@ -63,7 +63,7 @@ protected:
         std::optional<AnsweredResult> told;
         m_pool->send(endpoint(), metadataRequest(patience), [&told](const AnsweredResult& result) { told = result; });
         EXPECT_TRUE(runUntil([&told] { return told.has_value(); }));
-        return told.value_or(tl::unexpected(TransportError{}));
+        return told.value_or(std::unexpected(TransportError{}));
     }
     std::size_t connections() const {
         return static_cast<std::size_t>(m_pool->findChildren<Connection*>(Qt::FindDirectChildrenOnly).size());
@@ -105,7 +105,7 @@ TEST_F(ConnectionPoolTest, AConnectionThatLeftARequestUnansweredIsClosedInTheEnd
 TEST_F(ConnectionPoolTest, AnOutageIsStoredOnce) {
     make([](QTcpSocket& socket, const ByteBuffer&) { socket.close(); }, 10s);
     const Endpoint address = endpoint();
-    ask(10s);
+    EXPECT_TRUE(ask(10s));
     m_server.reset();
     for (int attempt = 0; attempt < 3; ++attempt) {
         bool isRefused = false;
@@ -122,7 +122,7 @@ TEST_F(ConnectionPoolTest, AnOutageIsStoredOnce) {
 TEST_F(ConnectionPoolTest, NoMoreThanAFewAreLeftOpen) {
     make([](QTcpSocket&, const ByteBuffer&) {}, 60s);
     for (std::size_t i = 0; i < ConnectionPool::kMostLeft + 3; ++i) {
-        ask(5ms);
+        EXPECT_TRUE(ask(5ms));
     }
     EXPECT_TRUE(runUntil([this] { return connections() <= ConnectionPool::kMostLeft; })) << connections();
 }

@@ -57,8 +57,8 @@ AnsweredResult answeredWithHex(std::int16_t apiKey, std::int16_t version, std::s
     return exchange;
 }
 
-tl::unexpected<TransportError> refused() {
-    return tl::unexpected(
+std::unexpected<TransportError> refused() {
+    return std::unexpected(
         TransportError{{MessageId::ConnectRefused, {"home:9092", "no"}, std::nullopt, {}}, std::nullopt});
 }
 
@@ -319,7 +319,7 @@ TEST(BootstrapFlow, EveryAddressThatIsDownIsToldWithItsReason) {
     Stepped flow(BootstrapFlow(registry(), {}, {}, {{"a", 1}, {"b", 2}}));
     flow.start();
     flow.prepared(refused());
-    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.prepared(tl::unexpected(
+    EXPECT_TRUE(std::holds_alternative<flow_step::Done>(flow.prepared(std::unexpected(
         TransportError{{MessageId::HostUnknown, {"b", "no such host"}, std::nullopt, {}}, std::nullopt}))));
     ASSERT_FALSE(flow.outcome());
     EXPECT_EQ(flow.outcome().error().error.id, MessageId::NoBroker);

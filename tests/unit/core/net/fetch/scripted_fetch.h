@@ -100,7 +100,7 @@ public:
         questions.pop_front();
         perform(m_planner.answered(
             asked.id,
-            tl::unexpected(TransportError{
+            std::unexpected(TransportError{
                 {MessageId::ConnectionClosed, {asked.broker, "it was stopped"}, std::nullopt, {}}, std::nullopt}),
             nowNs));
     }
@@ -159,8 +159,8 @@ private:
         if (broker.host == m_unreachable) {
             perform(m_planner.prepared(
                 broker,
-                tl::unexpected(TransportError{{MessageId::ConnectRefused, {broker.toString(), "no"}, std::nullopt, {}},
-                                              std::nullopt}),
+                std::unexpected(TransportError{{MessageId::ConnectRefused, {broker.toString(), "no"}, std::nullopt, {}},
+                                               std::nullopt}),
                 nowNs));
         } else {
             perform(m_planner.prepared(broker, m_versions, nowNs));

@@ -71,7 +71,7 @@ public:
     void fail(const std::string& broker, int apiKey) {
         const Question question = take(broker, apiKey);
         perform(m_poller.answered(question.id,
-                                  tl::unexpected(TransportError{
+                                  std::unexpected(TransportError{
                                       {MessageId::ConnectionClosed, {broker, "it was stopped"}, std::nullopt, {}}, {}}),
                                   nowNs));
     }
@@ -132,7 +132,7 @@ private:
         if (m_unreachable.contains(broker.host)) {
             perform(m_poller.prepared(
                 broker,
-                tl::unexpected(TransportError{{MessageId::ConnectRefused, {broker.host, "no"}, std::nullopt, {}}, {}}),
+                std::unexpected(TransportError{{MessageId::ConnectRefused, {broker.host, "no"}, std::nullopt, {}}, {}}),
                 nowNs));
         } else {
             perform(m_poller.prepared(broker, m_versions, nowNs));

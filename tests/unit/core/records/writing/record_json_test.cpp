@@ -11,7 +11,7 @@ namespace brokerscope {
 namespace {
 
 Result<NewRecord> fetchedRecord(std::string_view json) {
-    return recordLineFromJson(json, RecordJsonForm::Fetched).map([](RecordLine line) {
+    return recordLineFromJson(json, RecordJsonForm::Fetched).transform([](RecordLine line) {
         return std::move(line.record);
     });
 }

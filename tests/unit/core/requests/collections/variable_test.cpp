@@ -19,7 +19,7 @@ VariableScope someVariables() {
 std::string expandedJson(const std::string& text) {
     const VariableScope scope = someVariables();
     const auto json = CommentedJson::parse(text);
-    const auto expanded = json ? expandJson(*json, lookUpIn(scope)) : tl::unexpected(json.error());
+    const auto expanded = json ? expandJson(*json, lookUpIn(scope)) : std::unexpected(json.error());
     return expanded ? expanded->text : "error: " + expanded.error().text();
 }
 

@@ -34,7 +34,7 @@ public:
     Result<std::uint64_t> size() const override { return m_bytes.size(); }
     Result<std::size_t> read(std::uint64_t offset, std::span<std::uint8_t> into) const override {
         if (m_fails) {
-            return tl::unexpected<Error>(Error{MessageId::FileUnreadable, {"it", "gone"}, std::nullopt, {}});
+            return std::unexpected<Error>(Error{MessageId::FileUnreadable, {"it", "gone"}, std::nullopt, {}});
         }
         const std::size_t count = MemoryByteSource(m_bytes).read(offset, into).value();
         if (m_after) {

@@ -7,9 +7,9 @@ namespace {
 
 TEST(ReplayVerdict, WhatReadOnlyModeRefusesWasNotSent) {
     ReplayOutcome outcome;
-    outcome.error = failure(MessageId::ReadOnlyRefused).value();
+    outcome.error = failure(MessageId::ReadOnlyRefused).error();
     EXPECT_EQ(verdictOf(outcome), ReplayVerdict::NotSent);
-    outcome.error = failure(MessageId::ConnectRefused).value();
+    outcome.error = failure(MessageId::ConnectRefused).error();
     EXPECT_EQ(verdictOf(outcome), ReplayVerdict::Failed);
 }
 

@@ -198,7 +198,7 @@ TEST_F(NarrowedSourceTest, AFailedPartitionOrADamagedBatchMakesItIncomplete) {
     EXPECT_THAT(latest().status.caveats, ElementsAre(HasSubstr("incomplete")));
     stream = std::make_shared<FetchStream>();
     FetchPiece failed;
-    failed.problem = FetchProblem{failure(MessageId::Other, {"no leader"}).value()};
+    failed.problem = FetchProblem{failure(MessageId::Other, {"no leader"}).error()};
     stream->push(failed);
     EXPECT_THAT(latest().status.caveats, ElementsAre(HasSubstr("incomplete")));
 }

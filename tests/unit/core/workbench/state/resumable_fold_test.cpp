@@ -25,7 +25,7 @@ protected:
             });
             found.emplace_back(std::move(batch));
             if (wanted.first == offlinePartition) {
-                found.back() = tl::unexpected(ReadError{failure(MessageId::Other, {"no leader"}).value()});
+                found.back() = std::unexpected(ReadError{failure(MessageId::Other, {"no leader"}).error()});
             }
         }
         return found;
