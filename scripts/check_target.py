@@ -12,11 +12,11 @@ PROJECT = Path(__file__).resolve().parent.parent
 OUTPUT = PROJECT / "build/check-target"
 ZIG = "ziglang==0.17.1"  # brings clang, libc++ and the C headers of macOS
 FLAGS = [
-    *("-std=c++20", "-Wall", "-Wextra", "-Wpedantic", "-Wshadow", "-Werror", f"-I{PROJECT}"),
+    *("-std=c++23", "-Wall", "-Wextra", "-Wpedantic", "-Wshadow", "-Werror", f"-I{PROJECT}"),
     *('-DBROKERSCOPE_VERSION="0"', "-DQT_NO_KEYWORDS", "-DQT_NO_CAST_FROM_ASCII", "-DQT_NO_OPENGL"),
 ]
 # Linked one by one: the rest of /usr/include is Linux.
-HEADERS = """CLI archive*.h fmt google lz4*.h nlohmann openssl qcustomplot.h qt6keychain snappy*.h tl
+HEADERS = """CLI archive*.h fmt google lz4*.h nlohmann openssl qcustomplot.h qt6keychain snappy*.h
     utf8 utf8.h utf8proc.h xxhash.h yaml.h zconf.h zlib.h zstd*.h"""
 
 
@@ -41,7 +41,9 @@ def compiler(target: str) -> list[str]:
         # Debian's snappy header is configured for Linux, and wants this one for its struct iovec.
         (OUTPUT / "mingw/sys").mkdir(parents=True, exist_ok=True)
         (OUTPUT / "mingw/sys/uio.h").write_text("struct iovec;\n")
-        return ["x86_64-w64-mingw32-g++-posix", "-fsyntax-only", "-Wno-subobject-linkage", "-DNOMINMAX", f"-I{OUTPUT / 'mingw'}"]
+        prefix = subprocess.check_output([PROJECT / "packaging/windows/install_compiler.sh"], text=True).strip()
+        program = f"{prefix}/bin/x86_64-w64-mingw32-g++"
+        return [program, "-fsyntax-only", "-Wno-subobject-linkage", "-DNOMINMAX", f"-I{OUTPUT / 'mingw'}"]
     python = OUTPUT / "venv/bin/python"
     if not python.exists():
         subprocess.run([sys.executable, "-m", "venv", OUTPUT / "venv"], check=True)

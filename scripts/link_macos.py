@@ -64,7 +64,7 @@ def link(program: str, files: list[Path], prefix: Path) -> None:
     qt = [prefix / f"wheels/PySide6/Qt/lib/Qt{name}.framework/Versions/A/Qt{name}" for name in ("Core", "Network", *modules)]
     options = ["-arch", "arm64", "-platform_version", "macos", "14.4", "14.4", "-undefined", "error", "-demangle", "-Z"]
     libraries = [f"{prefix}/lib/fmt.o", f"-L{prefix}/lib", *(f"-l{name}" for name in LIBRARIES)]
-    subprocess.run(["ld64.lld-16", *options, *objects, *qt, keychain_stub(), *libraries, "-o", program], cwd=OUTPUT, check=True)
+    subprocess.run(["ld64.lld-22", *options, *objects, *qt, keychain_stub(), *libraries, "-o", program], cwd=OUTPUT, check=True)
     print(f"{OUTPUT / program}: {len(objects)} objects, no undefined symbol")
 
 

@@ -10,7 +10,7 @@ Usage: scripts/package.sh linux | deb | tarball | windows
   linux     the next two
   deb       a package for Debian 12
   tarball   with its own Qt and libraries, for glibc 2.28 and later; needs micromamba
-  windows   an installer and a zip, cross-built with mingw-w64; the first run builds Qt and the other libraries
+  windows   an installer and a zip, cross-built with mingw-w64; needs micromamba; the first run builds Qt and the other libraries
 TEXT
 }
 

@@ -19,11 +19,10 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:12
     steps:
-      - run: apt-get update && apt-get install -y git ca-certificates curl bzip2
+      - run: apt-get update && apt-get install -y git ca-certificates
       - uses: actions/checkout@v5
+      - run: .github/install_toolchain.sh
       - run: .ci/run
-      - name: Install micromamba
-        run: curl -fsSL https://micro.mamba.pm/api/micromamba/linux-64/latest | tar -xj -C /usr/local bin/micromamba
       - run: scripts/package.sh linux
       - run: packaging/start_package.sh build/packages/*.deb build/packages/*.tar.xz
       - uses: actions/upload-artifact@v6
@@ -39,19 +38,20 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y git ca-certificates zstd
       - uses: actions/checkout@v5
+      - run: .github/install_toolchain.sh
       # The month is in the key, so that the libraries get Debian's security updates.
       - id: libraries
         run: echo "key=mingw-$(date +%Y-%m)-${{ hashFiles('packaging/windows/*', 'packaging/debian_sources.sh') }}" >>"$GITHUB_OUTPUT"
       - uses: actions/cache/restore@v5
         with:
-          path: /var/cache/packaging/brokerscope/mingw/prefix
+          path: /var/cache/packaging/brokerscope/windows/prefix
           key: ${{ steps.libraries.outputs.key }}-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ${{ steps.libraries.outputs.key }}-
       - run: scripts/package.sh windows
       - if: ${{ !cancelled() }}
         uses: actions/cache/save@v5
         with:
-          path: /var/cache/packaging/brokerscope/mingw/prefix
+          path: /var/cache/packaging/brokerscope/windows/prefix
           key: ${{ steps.libraries.outputs.key }}-${{ github.run_id }}-${{ github.run_attempt }}
       - uses: actions/upload-artifact@v6
         with:
@@ -91,7 +91,7 @@ jobs:
           path: build/vcpkg-cache
           key: vcpkg-macos-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: vcpkg-macos-
-      - run: brew install autoconf autoconf-archive automake libtool
+      - run: brew install autoconf autoconf-archive automake libtool cmake python@3.15
       - run: cmake --preset macos -DBROKERSCOPE_TESTS=ON
       - if: ${{ !cancelled() }}
         uses: actions/cache/save@v5

@@ -29,7 +29,7 @@ if [ ! -f "$prefix/qtkeychain.version" ] || [ ! -f "$prefix/include/xxhash.h" ];
   {
     rm -rf "$prefix"
     CONDA_OVERRIDE_GLIBC=2.28 micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge \
-      clangxx sysroot_linux-64=2.28 libgl-devel qt6-main fmt nlohmann_json cli11 cpp-expected libarchive zstd lz4-c xxhash snappy zlib \
+      clangxx sysroot_linux-64=2.28 libgl-devel qt6-main fmt nlohmann_json cli11 libarchive zstd lz4-c xxhash snappy zlib \
       openssl libprotobuf yaml libutf8proc utfcpp libsecret glib libgcrypt-devel
     update_sources
     (build_package qcustomplot)

@@ -18,7 +18,7 @@ PLUGINS = ("platforms/libqxcb.so", "platforms/libqoffscreen.so", "platforms/libq
 LOADED_LATER = ("libsecret-1.so.0",)
 # These packages have no licence text; Debian has that of the same library.
 DEBIAN_LICENSES = {"libfreetype6": "libfreetype6", "libgcc": "libgcc-s1", "libstdcxx": "libstdc++6", "utfcpp": "libutfcpp-dev"}
-HEADER_ONLY = ("nlohmann_json", "cli11", "cpp-expected", "xxhash", "utfcpp")
+HEADER_ONLY = ("nlohmann_json", "cli11", "xxhash", "utfcpp")
 
 
 def output(*command: str | Path) -> str:

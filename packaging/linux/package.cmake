@@ -29,11 +29,13 @@ if(BROKERSCOPE_PORTABLE_PREFIX)
 endif()
 
 # These are compiled into the programs. The package's Depends field has the others.
-foreach(package nlohmann-json3-dev libexpected-dev libcli11-dev libxxhash-dev libutfcpp-dev libprotobuf-dev)
+foreach(package nlohmann-json3-dev libcli11-dev libxxhash-dev libutfcpp-dev libprotobuf-dev)
   install(FILES /usr/share/doc/${package}/copyright DESTINATION ${licenses_dir} RENAME ${package}.txt OPTIONAL)
   execute_process(COMMAND dpkg-query -W -f [[${Package} ${Version}\n]] ${package} OUTPUT_VARIABLE line ERROR_QUIET)
   string(APPEND library_versions "${line}")
 endforeach()
+install(FILES /usr/share/doc/libstdc++6/copyright DESTINATION ${licenses_dir} RENAME libstdc++.txt OPTIONAL)
+string(APPEND library_versions "libstdc++ ${CMAKE_CXX_COMPILER_VERSION}\n")
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)

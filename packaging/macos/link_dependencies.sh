@@ -29,8 +29,8 @@ install_binaries() {
 
 configure() {
   cmake -S . -B ../build -G Ninja -DCMAKE_SYSTEM_NAME=Generic -DCMAKE_TRY_COMPILE_TARGET_TYPE=STATIC_LIBRARY \
-    "-DCMAKE_C_COMPILER=$prefix/bin/cc" "-DCMAKE_CXX_COMPILER=$prefix/bin/c++" -DCMAKE_AR=/usr/bin/llvm-ar-16 \
-    -DCMAKE_RANLIB=/usr/bin/llvm-ranlib-16 "$@"
+    "-DCMAKE_C_COMPILER=$prefix/bin/cc" "-DCMAKE_CXX_COMPILER=$prefix/bin/c++" -DCMAKE_AR=/usr/bin/llvm-ar-22 \
+    -DCMAKE_RANLIB=/usr/bin/llvm-ranlib-22 "$@"
 }
 build_snappy() {
   dpkg-source --after-build --unapply-patches .  # they add a second library of the same name
@@ -43,7 +43,7 @@ build_protobuf() {
   cmake --build ../build --target libprotobuf
   install -t "$prefix/lib" ../build/libprotobuf.a
 }
-build_fmtlib() { "$prefix/bin/c++" -std=c++20 -w -Iinclude -c src/format.cc -o "$prefix/lib/fmt.o"; }
+build_fmtlib() { "$prefix/bin/c++" -std=c++23 -w -Iinclude -c src/format.cc -o "$prefix/lib/fmt.o"; }
 
 {
   [[ -f $prefix/lib/libSystem.tbd && -f $prefix/include/utf8proc.h ]] || install_binaries

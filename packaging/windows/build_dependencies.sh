@@ -1,13 +1,15 @@
 #!/usr/bin/env bash
 # Builds the libraries for Windows from Debian 13's source packages (Qt: the system's), and prints the folder that they are installed in.
-# They are cached in ~/.cache/brokerscope/mingw; delete that folder to pick up Debian's updates.
+# They are cached in ~/.cache/brokerscope/windows; delete that folder to pick up Debian's updates.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-cache=${XDG_CACHE_HOME:-$HOME/.cache}/brokerscope/mingw
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/brokerscope/windows
 export BROKERSCOPE_MINGW_PREFIX=$cache/prefix CCACHE_DISABLE=1
 prefix=$BROKERSCOPE_MINGW_PREFIX
 cross=x86_64-w64-mingw32
+compiler=$(bash "$here/install_compiler.sh")
+PATH=$compiler/bin:$PATH
 # shellcheck source=packaging/debian_sources.sh
 source "$here/../debian_sources.sh"
 
@@ -20,18 +22,18 @@ with_cmake() {
 }
 
 build_zlib() {
-  $cross-gcc-posix -O2 -c ./*.c
+  $cross-gcc -O2 -c ./*.c
   $cross-ar rcs libz.a ./*.o
   install -Dt "$prefix/lib" libz.a
   install -Dt "$prefix/include" zlib.h zconf.h
 }
 build_bzip2() {
-  make "CC=$cross-gcc-posix" "AR=$cross-ar" "RANLIB=$cross-ranlib" libbz2.a
+  make "CC=$cross-gcc" "AR=$cross-ar" "RANLIB=$cross-ranlib" libbz2.a
   install -Dt "$prefix/lib" libbz2.a
   install -Dt "$prefix/include" bzlib.h
 }
 build_xz_utils() {
-  ./configure "--host=$cross" "--prefix=$prefix" "CC=$cross-gcc-posix" --disable-shared --disable-nls
+  ./configure "--host=$cross" "--prefix=$prefix" "CC=$cross-gcc" --disable-shared --disable-nls
   make -C src/liblzma -j"$(nproc)" install
 }
 build_libzstd() { with_cmake build/cmake -DZSTD_BUILD_{PROGRAMS,SHARED}=OFF -DZSTD_LEGACY_SUPPORT=OFF; }
@@ -50,7 +52,7 @@ build_libarchive() {
     -DZLIB_WINAPI_EXITCODE=1 -DZLIB_WINAPI_EXITCODE__TRYRUN_OUTPUT= "-DCMAKE_C_FLAGS=-DLZMA_API_STATIC -DUSE_BZIP2_STATIC"
 }
 build_openssl() {
-  ./Configure mingw64 "--cross-compile-prefix=$cross-" CC=gcc-posix "--prefix=$prefix" --libdir=lib --openssldir='C:/Program Files/Common Files/SSL' \
+  ./Configure mingw64 "--cross-compile-prefix=$cross-" CC=gcc "--prefix=$prefix" --libdir=lib --openssldir='C:/Program Files/Common Files/SSL' \
     no-shared no-module no-tests no-engine no-apps no-docs no-quic
   make -j"$(nproc)" build_libs
   make install_dev
@@ -99,5 +101,6 @@ for package in zlib bzip2 xz-utils libzstd lz4 snappy libarchive protobuf libyam
     exit 1
   fi
 done
-for package in libexpected-dev nlohmann-json3-dev libcli11-dev libxxhash-dev libutfcpp-dev; do copy_headers $package; done
+cp "$compiler"/licenses/* "$prefix/licenses"
+for package in nlohmann-json3-dev libcli11-dev libxxhash-dev libutfcpp-dev; do copy_headers $package; done
 echo "$prefix"
