@@ -505,7 +505,7 @@ bench_browser() {
   start_broker --set group.coordinator.append.linger.ms=0 --set offsets.topic.num.partitions=50 --set offsets.topic.segment.bytes=2000000 \
     --set log.cleaner.backoff.ms=1000 --set log.index.size.max.bytes=65536 --set transaction.max.timeout.ms=86400000
   local quiet offsets=(build/release/app/cli/bscope -b "$bootstrap" offsets) overview=(build/release/tests/bench/browser_bench "$bootstrap")
-  quiet=$(/usr/bin/python3 tests/bench/fill_offsets.py "$bootstrap" "${records:-10000000}")
+  quiet=$("$(scripts/kafka.sh serializers)" tests/bench/fill_offsets.py "$bootstrap" "${records:-10000000}")
   local answers=("${offsets[@]}" --answers) group=("${offsets[@]}" --group "$quiet" --oneline) search=("${overview[@]}" __consumer_offsets "group:$quiet")
   # Both must have found the same before their times are worth anything.
   [ "$("${group[@]}" | wc -l)" = "$("${search[@]}" | cut -d " " -f 1)" ] || fail "the window and bscope find different records of $quiet"
@@ -522,14 +522,14 @@ bench_search() {
   build_targets bscope browser_bench
   start_broker --set group.coordinator.append.linger.ms=0 --set num.partitions=6 --set auto.create.topics.enable=true \
     --set log.cleaner.min.compaction.lag.ms=86400000 --set transaction.max.timeout.ms=86400000
-  /usr/bin/python3 tests/bench/fill_offsets.py "$bootstrap" "${records:=2000000}" >/dev/null
+  "$(scripts/kafka.sh serializers)" tests/bench/fill_offsets.py "$bootstrap" "${records:=2000000}" >/dev/null
   tests/bench/bench_search.py build/release/app/cli/bscope build/release/tests/bench/browser_bench "$bootstrap" "$records"
 }
 
 bench_lag() {
   build_targets bscope
   start_broker --set group.coordinator.append.linger.ms=0 --set log.index.size.max.bytes=4096
-  /usr/bin/python3 tests/bench/lagging_groups.py "$bootstrap"
+  "$(scripts/kafka.sh serializers)" tests/bench/lagging_groups.py "$bootstrap"
   # shellcheck disable=SC2034  # used by name
   local describe_groups=(java -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$(scripts/kafka.sh jars --version "$release")/*"
     org.apache.kafka.tools.consumer.group.ConsumerGroupCommand --bootstrap-server "$bootstrap" --describe --all-groups) \

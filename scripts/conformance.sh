@@ -46,7 +46,7 @@ java_options=() jvm_flags=()
 
 say() { echo "conformance.sh: $*" >&2; }
 fail() { say "$*"; exit 2; }
-need() { command -v "$1" >/dev/null || fail "$1 is missing: install it (Debian: apt-get install $2)."; }
+need() { command -v "$1" >/dev/null || fail "$1 is missing: docs/development/building.md lists what to install."; }
 
 parse_options() {
   while [ $# -gt 0 ]; do
@@ -76,13 +76,13 @@ parse_options() {
 # Compiles the Java program in a folder for a release unless its sources are unchanged, and sets class_path.
 build() {
   local jars classes work sources=${2:-$vectors/java}
-  need javac default-jdk-headless
+  need javac
   jars=$("$root/scripts/kafka.sh" jars --version "$1")
   classes=$cache/$1-$(cat "$sources"/*.java | sha256sum | cut -c1-16)
   if [ ! -d "$classes" ]; then
     mkdir -p "$cache"
     work=$(mktemp -d "$classes.XXXXXX")
-    javac -Xlint:all,-path -Werror --release 17 -cp "$jars/*" -d "$work" "$sources"/*.java >&2 ||
+    javac -Xlint:all,-path -Werror --release 25 -cp "$jars/*" -d "$work" "$sources"/*.java >&2 ||
       { rm -r "$work"; fail "The Java program does not compile."; }
     # Renaming is the last step, so that a folder with the final name is always complete.
     mv -T "$work" "$classes" 2>/dev/null || rm -r "$work"
@@ -102,7 +102,7 @@ print_formatted() {
 
 generate() {
   local file=${output:-$vectors/$1.jsonl.zst}
-  need zstd zstd
+  need zstd
   build "$1"
   run_java generate "${java_options[@]}" | zstd -q -19 -f -o "$file.partial"
   mv "$file.partial" "$file"
@@ -113,7 +113,7 @@ compare() {
   local work status=0
   [ -n "$bscope" ] || fail "compare needs --bscope PATH."
   [ -x "$bscope" ] || fail "$bscope is not a program."
-  need python3 python3
+  need python3
   build "$1"
   work=$(mktemp -d)
   run_java fresh "${java_options[@]}" >"$work/vectors.jsonl"
@@ -140,7 +140,7 @@ case $mode in
     build "$newest_release" "$root/tests/conformance/assignors/java"
     java -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp "$class_path" AssignorCases "${java_options[@]}" ;;
   bench)
-    need zstd zstd
+    need zstd
     build "${release:-$newest_release}"
     # Compiling in the foreground makes the warm-up depend on the calls alone, not on how busy the machine is.
     jvm_flags=(-Xbatch)

@@ -61,7 +61,7 @@ readonly secure_setup=$root/scripts/secure_kafka
 readonly members_folder=$root/tests/kafka/members
 # The peer needs the share consumer, which the older client lacks; the newer client speaks to both brokers.
 readonly peer_version=$newest_release
-readonly librdkafka_version=2.16.1
+readonly librdkafka_version=2.16.2 min_java_version=25
 readonly apicurio=apicurio-registry-app apicurio_version=2.3.1.Final
 # shellcheck disable=SC2206  # several words, or none
 readonly quick_java=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto ${BROKERSCOPE_KAFKA_JAVA_OPTIONS:-})
@@ -121,10 +121,11 @@ take_option() {
 # --- Java and jars ---------------------------------------------------------------------------------------------------
 
 require_java() {
-  command -v java >/dev/null || fail "Java is missing: install a Java 17 runtime (Debian: apt-get install default-jdk-headless)."
+  command -v java >/dev/null || fail "Java is missing: install JDK $min_java_version or newer."
   local major
   major=$(java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.specification.version = //p')
-  [ "${major%%.*}" -ge 17 ] 2>/dev/null || fail "Java ${major:-of unknown version} is too old: Kafka needs Java 17 or newer."
+  [ "${major%%.*}" -ge $min_java_version ] 2>/dev/null ||
+    fail "Java ${major:-of unknown version} is too old: install JDK $min_java_version or newer."
 }
 
 # A Maven project that depends on what a function, given the release, prints.
@@ -198,7 +199,7 @@ ensure_jars() {
 download_jars() {
   local folder=$3 work=$3.partial
   [ ! -d "$folder" ] || return 0
-  command -v mvn >/dev/null || fail "Maven is missing, it downloads Kafka: install it (Debian: apt-get install maven)."
+  command -v mvn >/dev/null || fail "Maven is missing, it downloads Kafka: install Maven 3.10 or newer."
   say "downloading the jars of $(basename "$folder") (up to 55 MB, once)"
   rm -rf "$work"
   mkdir -p "$work"
@@ -697,7 +698,7 @@ compile() {
   local program=$1 classes=$2 classpath=$3 work=$2.partial
   shift 3
   [ ! -d "$classes" ] || return 0
-  command -v javac >/dev/null || fail "javac is missing: install a Java 17 development kit (Debian: apt-get install default-jdk-headless)."
+  command -v javac >/dev/null || fail "javac is missing: install JDK $min_java_version or newer."
   rm -rf "$work" "$cache/$program"-*
   mkdir -p "$work"
   find "$@" -name '*.java' -print0 | xargs -0 javac -nowarn -d "$work" -cp "$classpath" >"$cache/$program.log" 2>&1 ||
@@ -783,7 +784,7 @@ ensure_python() {
   rm -rf "$folder"
   # A virtual environment knows its own path: it cannot be renamed when it is complete.
   python3 -m venv "$folder" >"$folder.download.log" 2>&1 ||
-    fail "Python makes no virtual environment: install python3-venv (log: $folder.download.log)."
+    fail "Python makes no virtual environment: install its module venv (log: $folder.download.log)."
   "$folder/bin/pip" install --no-input --no-compile --only-binary :all: "$@" >>"$folder.download.log" 2>&1 ||
     fail "$1 could not be installed: check the network (log: $folder.download.log)."
   : >"$folder/complete"

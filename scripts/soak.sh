@@ -20,4 +20,4 @@ scripts/install.sh build kafka secure test >&2
 cmake "${configure[@]}" >/dev/null
 cmake --build "build/$build" --target bscope brokerscope >&2
 export BSCOPE=$PWD/build/$build/app/cli/bscope BROKERSCOPE=$PWD/build/$build/app/gui/brokerscope PYTHONPATH=$PWD/tests/support
-exec /usr/bin/python3 tests/soak/soak.py "$minutes"
+exec "$(scripts/kafka.sh serializers)" tests/soak/soak.py "$minutes"

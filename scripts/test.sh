@@ -40,7 +40,7 @@ done
 [ $quick$full != 11 ] || { say "--quick and --full exclude each other."; exit 2; }
 
 if [ $full = 1 ]; then
-  level=full preset=full groups=(kafka secure test full windows)
+  level=full preset=full groups=(kafka secure test full)
 elif [ $all = 1 ] || [ $quick = 1 ]; then
   level=all preset=dev groups=(kafka secure test)
 else

@@ -1,4 +1,5 @@
 set(MAKES_BROKERSCOPE_TEST ON)
+find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
 
 # The test programs of other build folders (sanitizers) run in the same ctest run.
 set(other_builds ${CMAKE_CURRENT_BINARY_DIR}/other_builds.cmake)

@@ -1,6 +1,5 @@
 # Today's programs against what released ones wrote (docs/development/compatibility.md). The live commands are in tests/kafka.
 if(TARGET bscope AND NOT BROKERSCOPE_SANITIZE)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
   get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
   add_test(NAME ${preset}/compatibility:cli-output
            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/cli_output_test.py $<TARGET_FILE:bscope>)

@@ -115,7 +115,6 @@ gtest_discover_tests(
              ENVIRONMENT BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka)
 
 # What the released bscope printed of a seeded broker (docs/development/compatibility.md).
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 kafka_fixture(compatibility 4.4.0 SEED)
 add_test(NAME ${preset}/kafka:compatibility COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/compatibility/cli_output_test.py
                                                     $<TARGET_FILE:bscope> --broker compatibility)

@@ -2,7 +2,6 @@
 if(BROKERSCOPE_SANITIZE OR NOT TARGET ui_shell OR NOT TARGET app_cli)
   return()
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 set(lint ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/scripts/lint.py)
 

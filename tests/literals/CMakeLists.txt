@@ -2,7 +2,6 @@
 if(BROKERSCOPE_SANITIZE)
   return()
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
 add_executable(write_literals write_literals.cpp)

@@ -2,7 +2,6 @@
 if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
   return()
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
   PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)
@@ -10,11 +9,7 @@ set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGE
 foreach(suite warnings findings diagnosis production incident delivery lag_recordings offsets_topic group_kinds deployment)
   add_test(NAME ${preset}/proxy:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
 endforeach()
-# Debian's own Python has its confluent_kafka.
-foreach(suite secured cluster)
-  add_test(NAME ${preset}/proxy:${suite} COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
-endforeach()
-foreach(suite scripting presets lag responses producer_check)
+foreach(suite secured cluster scripting presets lag responses producer_check)
   add_test(NAME ${preset}/proxy:${suite}
            COMMAND bash -c [["$("$0" serializers)" "$1"]] ${CMAKE_SOURCE_DIR}/scripts/kafka.sh ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
 endforeach()

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Java and librdkafka clients through the proxy to three real brokers, one of which restarts."""
 
 import hashlib

@@ -1,7 +1,8 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Regenerates tests/proxy/recordings: real clients through `bscope proxy`, each problem with its healthy twin.
 
-Usage: BSCOPE=build/dev/app/cli/bscope PYTHONPATH=tests/support tests/proxy/record_findings.py [SCENARIO...]
+Usage: BSCOPE=build/dev/app/cli/bscope PYTHONPATH=tests/support $(scripts/kafka.sh serializers) \
+    tests/proxy/record_findings.py [SCENARIO...]
 """
 
 import json

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """librdkafka through the proxy to the broker of `scripts/kafka.sh start --name secure --secure --groups-fast`."""
 
 import socket

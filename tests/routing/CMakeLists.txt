@@ -2,7 +2,6 @@
 if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
   return()
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
   PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support:${CMAKE_SOURCE_DIR}/tests/faults)

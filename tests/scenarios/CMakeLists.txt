@@ -2,7 +2,6 @@
 if(NOT TARGET bscope OR BROKERSCOPE_SANITIZE)
   return()
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
 function(scenario_test name labels kafka_options script)

@@ -15,7 +15,7 @@ from test_catalog import Test, cases_in_sources
 from test_selection import is_in_level, select
 
 PROJECT = """
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(small CXX)
 enable_testing()
 foreach(name good bad)

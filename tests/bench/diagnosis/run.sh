@@ -4,17 +4,17 @@ set -euo pipefail
 BSCOPE=$(realpath "$1")
 cd "$(dirname "$0")/../../.."
 clients=$PWD/build/bench/diagnosis-clients output=$PWD/build/bench/diagnosis-$2
-command -v npm >/dev/null || { echo "kafkajs needs Node.js and npm (Debian: apt-get install npm)." >&2; exit 1; }
+command -v npm >/dev/null || { echo "kafkajs needs Node.js 26 and npm." >&2; exit 1; }
 [ -x "$clients/bin/pip" ] || python3 -m venv "$clients"
-"$clients/bin/pip" install --quiet --disable-pip-version-check 'confluent-kafka==2.16.*' kafka-python==2.2.15 >&2
+"$clients/bin/pip" install --quiet --disable-pip-version-check 'confluent-kafka==2.16.*' kafka-python==3.0.13 >&2
 npm install --silent --ignore-scripts --prefix "$clients" kafkajs@2.2.4 >&2
-command -v go >/dev/null || { echo "The Go clients need a current Go toolchain." >&2; exit 1; }
+command -v go >/dev/null || { echo "The Go clients need Go 1.27." >&2; exit 1; }
 mkdir -p "$clients/go"
 cp -r tests/bench/diagnosis/{member.go,line_producer} "$clients/go"
 (
   cd "$clients/go"
   [ -f go.mod ] || go mod init member
-  go get github.com/twmb/franz-go/pkg/kgo@v1.22.5 github.com/IBM/sarama@v1.62.0 github.com/segmentio/kafka-go@v0.4.51
+  go get github.com/twmb/franz-go/pkg/kgo@v1.22.6 github.com/IBM/sarama@v1.63.0 github.com/segmentio/kafka-go@v0.4.51
   go mod tidy
   go vet ./...
   go build .

@@ -32,7 +32,7 @@ run_java() {
       cp "$source" "$work/$release/src/"
     fi
   done
-  javac --release 17 -cp "$jars/*" -d "$work/$release/classes" "$work/$release"/src/*.java >&2
+  javac --release 25 -cp "$jars/*" -d "$work/$release/classes" "$work/$release"/src/*.java >&2
   java -cp "$work/$release/classes:$jars/*" BatchVectors "$@"
 }
 

@@ -3,7 +3,7 @@
 // Prints what a Kafka release says about itself outside the message definitions: error codes, API keys and feature levels.
 //
 // Usage: java -cp CLASS_PATH ReleaseFacts.java
-// The class path holds the jars of one release (scripts/import_schemas fetches them). Java 17 or newer.
+// The class path holds the jars of one release (scripts/import_schemas fetches them).
 // Output: one JSON document {"errorCodes":[...],"apiKeys":[...],"features":[...]}; schemas/README.md explains the entries.
 // Classes that moved between releases are found by reflection, so one source serves all of them.
 

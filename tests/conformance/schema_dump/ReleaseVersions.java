@@ -3,7 +3,7 @@
 // Prints which versions of which API the kafka-clients jars of many releases have.
 //
 // Usage: java -cp LIBRARIES ReleaseVersions.java CLIENTS_JAR...
-// Each jar gets a class loader of its own; LIBRARIES are slf4j-api and Jackson, which some want. Java 17 or newer.
+// Each jar gets a class loader of its own; LIBRARIES are slf4j-api and Jackson, which some want.
 // Output: a line for each API that has versions, "JAR KEY OLDEST LATEST_STABLE LATEST", with the jar's file name.
 
 import java.lang.reflect.Array;

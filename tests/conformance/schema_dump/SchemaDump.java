@@ -4,7 +4,7 @@
 // `bscope schema --dump-layouts --release R` prints the same text from the stored definitions; scripts/check_schemas compares.
 //
 // Usage: java -cp CLASS_PATH SchemaDump.java
-// The class path holds the jars of one release, each as a file (scripts/import_schemas fetches them). Java 17 or newer.
+// The class path holds the jars of one release, each as a file (scripts/import_schemas fetches them).
 //
 // Output: UTF-8 text, one line an item, blocks sorted by message name (code unit order), then by version.
 //   dump        = limits messages
