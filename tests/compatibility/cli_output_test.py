@@ -26,7 +26,7 @@ LOG_EXCERPTS = "../964ccef0/text_logs"
 SCENARIOS = "../../proxy/scenarios"
 DELIVERY = "../../proxy/delivery"
 FINDING_CODES = ",".join(code for file in sorted(HERE.glob("*/finding_codes.txt")) for code in file.read_text().split())
-# Wrong results of a release, with their right values (docs/development/upgrading.md).
+# Wrong results of a release, with their right values.
 CORRECTED = {
     "decode-repair[1]": '{"hex":"0000001300000007000002001200000004000000000000","hint":{"kind":"missingPlusOne","offset":10,'
     '"path":"apiKeys","message":"apiKeys: a compact count is the count plus one. Byte 10 is 01, and should be 02 '
