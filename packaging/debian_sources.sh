@@ -3,6 +3,8 @@
 # and opens descriptor 3 for warnings.
 set -euo pipefail
 : "${cache:?}" "${prefix:?}"
+# Some sources name a CMake version that CMake 4 refuses.
+export CMAKE_POLICY_VERSION_MINIMUM=3.5
 apt_options=(-qq -o "Dir::Etc::SourceList=$cache/apt/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State::Lists=$cache/apt/lists"
   -o "Dir::Cache=$cache/apt" -o APT::Sandbox::User=root)
 
