@@ -39,7 +39,11 @@ TOOLS = (
         " && ".join(f"scripts/import_schemas --class-path {release}" for release in RELEASES),
         r"/kafka:(schemas|conformance|assignor-classes)|^fixture:state-",
     ),
-    Tool("Python's serializers", "scripts/kafka.sh serializers", r"^\w+/(payloads:|proxy:(secured|cluster|scripting|presets|lag$|responses|producer_check))"),
+    Tool(
+        "Python's serializers",
+        "scripts/kafka.sh serializers",
+        r"^\w+/(payloads:|proxy:(secured|cluster|scripting|presets|lag$|responses|producer_check))",
+    ),
     Tool("ruff and mypy", "python3 scripts/lint.py install", r"^label:python-lint"),
     Tool("Kerberos", 'PATH="$PATH:/usr/sbin"; hash krb5kdc kadmin.local kinit', r"^fixture:secure"),
     Tool("dumpcap with the right to capture", "dumpcap -L -i lo", r"/secure:Captures|/Captured(Clients|Kcat)\."),

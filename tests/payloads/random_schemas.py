@@ -63,7 +63,10 @@ def respelled_proto(message, shown):
         if field.message_type or field.cpp_type <= field.CPPTYPE_UINT64:
             respell = respelled_proto if field.message_type else lambda each, _: spelled(each)
             before = shown[field.json_name]
-            shown[field.json_name] = list(map(respell, value, before)) if field.is_repeated else respell(value, before)
+            if field.is_repeated:
+                shown[field.json_name] = list(map(respell, value, before, strict=True))
+            else:
+                shown[field.json_name] = respell(value, before)
     return shown
 
 
