@@ -19,7 +19,7 @@ Usage: scripts/run.sh [options]
   --picture FILE         without a display: where the picture goes (default build/first-steps.png)
   --pictures DIR         no window: save a picture of each page, light and dark, there
 
-While the window is open, a producer, two rebalancing groups and a stuck one run on the Kafka that this script started.
+While the window is open, a producer, three rebalancing groups and a stuck one run on the Kafka that this script started.
 
 Without a display the first steps run offscreen: the start of the request and of the response is printed, all of both
 is saved in build/first-steps.txt, and a picture is saved.
@@ -131,7 +131,7 @@ stop_kafka() {
 # The workload ends when its stdin closes. Only this shell holds the pipe, so that happens even if the shell is killed.
 start_workload() {
   local log=build/run-workload.log
-  say "starting a producer and the groups analytics, recommendations and invoicing (log: $log)"
+  say "starting a producer and the groups analytics, recommendations, enricher and invoicing (log: $log)"
   exec 8> >(exec scripts/kafka.sh workload --name "$kafka_name" ${large[@]+"${large[@]}"} >"$log" 2>&1 9>&-)
   workload_pid=$!
 }

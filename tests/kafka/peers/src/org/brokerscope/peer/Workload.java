@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -16,8 +17,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * A producer, a classic and a consumer group that rebalance in a loop, and a group with a stuck partition. One workload
- * runs on a broker at a time.
+ * A producer, a classic and a consumer group that rebalance in a loop, a group that is deployed again and again, and a
+ * group with a stuck partition. One workload runs on a broker at a time.
  */
 final class Workload {
     private static final String TOPIC = "clicks";
@@ -27,6 +28,9 @@ final class Workload {
             "retention.ms", "3600000", "retention.bytes", "1048576", "segment.bytes", "1048576");
     private static final String CLASSIC_GROUP = "analytics";
     private static final String CONSUMER_GROUP = "recommendations";
+    private static final String DEPLOYED_GROUP = "enricher";
+    private static final String DEPLOYED_TOPIC = "page-views";
+    private static final int DEPLOYED_TOPIC_PARTITIONS = 32;
     private static final String STUCK_GROUP = "invoicing";
     private static final int STUCK_GROUP_MEMBERS = 2;
     private static final WorkloadGroup.Size SMALL = new WorkloadGroup.Size(3, 1_000);
@@ -42,16 +46,18 @@ final class Workload {
     private static final long LEAVE_TIMEOUT_MS = 3_000;
 
     private final ClientSettings settings;
-    private final Map<String, Integer> topics;
+    private final Map<String, Integer> topics =
+            new HashMap<>(Map.of(TOPIC, PARTITIONS, DEPLOYED_TOPIC, DEPLOYED_TOPIC_PARTITIONS));
     private final List<Thread> groups = new ArrayList<>();
 
     Workload(ClientSettings settings, boolean large) {
         this.settings = settings;
-        topics = large ? Map.of(TOPIC, PARTITIONS, LARGE_TOPIC, LARGE_TOPIC_PARTITIONS) : Map.of(TOPIC, PARTITIONS);
         groups.add(new WorkloadGroup(settings, CLASSIC_GROUP, "classic", TOPIC, SMALL));
         groups.add(new WorkloadGroup(settings, CONSUMER_GROUP, "consumer", TOPIC, SMALL));
+        groups.add(new DeployedGroup(settings, DEPLOYED_GROUP, DEPLOYED_TOPIC));
         addStuckGroup(STUCK_GROUP, TOPIC);
         if (large) {
+            topics.put(LARGE_TOPIC, LARGE_TOPIC_PARTITIONS);
             groups.add(new WorkloadGroup(settings, LARGE_GROUP, "classic", LARGE_TOPIC, LARGE));
             addStuckGroup(LARGE_STUCK_GROUP, LARGE_TOPIC);
         }

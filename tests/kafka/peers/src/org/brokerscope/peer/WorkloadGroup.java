@@ -11,7 +11,7 @@ import java.util.Properties;
  * A group of the workload. Its members share a client id. The oldest one leaves or crashes,
  * in turn, and is replaced. When the thread is interrupted, all members leave.
  */
-final class WorkloadGroup extends Thread {
+sealed class WorkloadGroup extends Thread permits DeployedGroup {
     static final int SESSION_TIMEOUT_MS = 10_000;
     static final int HEARTBEAT_INTERVAL_MS = 1_000;
 
@@ -49,23 +49,30 @@ final class WorkloadGroup extends Thread {
         }
     }
 
-    private void cycle() throws InterruptedException {
-        members.remove().leave();
+    /** The changes of membership that are repeated. The group has its full size before and after them. */
+    void cycle() throws InterruptedException {
+        closeOldestMember();
         sleep(REBALANCE_INTERVAL_MS);
         addMember();
         // A crash causes its rebalance one session timeout later.
         sleep(REBALANCE_INTERVAL_MS - SESSION_TIMEOUT_MS);
-        crash(members.remove());
+        crashOldestMember();
         sleep(SESSION_TIMEOUT_MS + REBALANCE_INTERVAL_MS);
         addMember();
         sleep(REBALANCE_INTERVAL_MS);
     }
 
-    private void addMember() {
+    /** The client id of the member that is about to be added. */
+    String nextClientId() {
+        return getName();
+    }
+
+    final void addMember() {
+        var properties = properties();
         var subscription = LineWriter.facts();
         subscription.putArray("topics").add(topic);
         var member = new MemberThread(
-                getName(), () -> new ConsumerMember(getName(), properties(), subscription, DISCARDED), true, FAILURES);
+                getName(), () -> new ConsumerMember(getName(), properties, subscription, DISCARDED), true, FAILURES);
         members.add(member);
         member.start();
     }
@@ -73,7 +80,7 @@ final class WorkloadGroup extends Thread {
     private Properties properties() {
         var properties = settings.member(getName());
         properties.putAll(Map.of(
-                "client.id", getName(), "group.protocol", protocol, "metric.reporters", "",
+                "client.id", nextClientId(), "group.protocol", protocol, "metric.reporters", "",
                 "enable.auto.commit", "true", "auto.commit.interval.ms", size.commitIntervalMs()));
         // For the consumer protocol these are group configs.
         if (protocol.equals("classic")) {
@@ -83,7 +90,12 @@ final class WorkloadGroup extends Thread {
         return properties;
     }
 
-    private static void crash(MemberThread thread) {
+    final void closeOldestMember() {
+        members.remove().leave();
+    }
+
+    final void crashOldestMember() {
+        var thread = members.remove();
         thread.add(member -> {
             thread.end();
             ((ConsumerMember) member).crash();
