@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Generates the start page's samples from a real broker and kcat. Takes about five minutes.
+# Generates the start page's samples from real brokers, kcat and the workload. Takes about nine minutes.
 # Usage: scripts/make_samples.sh BSCOPE [DIR (default resources/samples)]
 # Needs kcat and dumpcap (scripts/install.sh test) and the right to capture on the loopback interface.
 set -euo pipefail
@@ -120,4 +120,5 @@ create_topic _schemas 1
 for partition in shop-orders-0 _schemas-0; do
   install -D -m 644 -t "$samples/$partition" "$data/$partition/00000000000000000000.log"
 done
+"$scripts/samples/record_workload.sh" "$bscope" "$samples"
 echo "The samples are in $samples."
