@@ -31,6 +31,10 @@ FileLauncher::FileLauncher(PageContext& context, StartPage& start)
 
 void FileLauncher::offerSamples(QMenu& fileMenu, QMenu& recentMenu) {
     static constexpr std::array kSamples{
+        Sample{QT_TR_NOOP("Two deployments"), QT_TR_NOOP("One is clean, and one has timeouts"), "deployments.bsrec.xz",
+               Page::Groups},
+        Sample{QT_TR_NOOP("Faulty client"), QT_TR_NOOP("Two encoding mistakes, fixed in turn"), "faulty-client.bsrec",
+               Page::Traffic},
         Sample{QT_TR_NOOP("Rolling restart"), QT_TR_NOOP("Six consumers restart; another is killed"),
                "rolling-restart.bsrec", Page::Groups},
         Sample{QT_TR_NOOP("Client capture"), QT_TR_NOOP("A producer and a consumer, byte by byte"),

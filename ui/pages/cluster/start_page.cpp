@@ -17,7 +17,7 @@ namespace brokerscope {
 namespace {
 
 constexpr int kLogoSize = 56;
-constexpr int kSectionHeight = 320;
+constexpr int kSectionHeight = 370;  // fits all samples
 
 // An icon, a title and a muted second line.
 class StartButton : public QAbstractButton {

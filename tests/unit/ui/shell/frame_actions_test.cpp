@@ -107,6 +107,22 @@ TEST_F(WindowFrame, TheRestartSampleShowsItsGroups) {
     EXPECT_TRUE(m_window.settings().recentFiles.isEmpty());
 }
 
+TEST_F(WindowFrame, TheDeploymentsSampleOpensOnTheDeployedGroup) {
+    clickOnStartPage(m_window, "Two deployments");
+    waitUntilOpened(m_window);
+    EXPECT_EQ(m_window.page(), Page::Groups);
+    EXPECT_TRUE(QTest::qWaitFor(
+        [this] { return !m_window.groupsLink().file()->isReading() && m_window.groups().group() == u"enricher"; },
+        kFrameWaitMs));
+}
+
+TEST_F(WindowFrame, TheFaultyClientSampleOpensInTraffic) {
+    clickOnStartPage(m_window, "Faulty client");
+    waitUntilOpened(m_window);
+    EXPECT_EQ(m_window.page(), Page::Traffic);
+    EXPECT_EQ(m_window.windowTitle(), QStringLiteral("faulty-client.bsrec – Brokerscope"));
+}
+
 TEST_F(WindowFrame, LogsShowWhoStoppedPollingAndLeadToTheLine) {
     FileLauncher& launcher = *m_window.findChild<FileLauncher*>();
     m_window.openFiles(
