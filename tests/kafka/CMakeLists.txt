@@ -124,7 +124,7 @@ set_tests_properties(${preset}/kafka:compatibility PROPERTIES TIMEOUT 300 LABELS
 kafka_fixture(guide ${newest} SEED)
 add_test(NAME ${preset}/kafka:guide-examples COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/guide_examples_test.py guide)
 
-# The workload of scripts/run.sh at its real speed, which takes about a minute.
+# The workload of scripts/run.sh at its real speed, which takes about three minutes.
 kafka_fixture(workload ${newest} GROUPS_FAST)
 set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGET_FILE:bscope>
                 PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/support)

@@ -3,6 +3,7 @@
 
 Usage: guide_examples_test.py BROKER_NAME [PAGE...]. In the shown output, "…" stands for any text, and alone on a line for any
 lines. Times, durations, rates, addresses and generated ids may differ, and so may the width of columns.
+The blocks marked `console workload` run only on the broker of that name, where workload_test.py has started the workload.
 """
 
 import os
@@ -19,6 +20,7 @@ from real_kafka import kafka
 PROJECT = Path(__file__).resolve().parents[2]
 BROKER = kafka("status", "--name", sys.argv[1])["bootstrap"]
 PAGES = [Path(name) for name in sys.argv[2:]] or sorted((PROJECT / "docs/guide").glob("*.md"))
+FENCE = "```console workload" if sys.argv[1] == "workload" else "```console"
 SHOWN_BROKER = "127.0.0.1:9092"
 VOLATILE = re.compile(
     r"\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d(\.\d+)?|\b1\d{12}\b|127\.0\.0\.1:\d+|(?<![\w.])([\d.]+ (ms|s|min|h|d)\b ?)+"
@@ -40,7 +42,7 @@ def pattern_of(shown):
 
 
 def examples_of(page):
-    for block in re.findall(r"^```console\n(.*?)^```", page.read_text(encoding="utf-8"), re.DOTALL | re.MULTILINE):
+    for block in re.findall(rf"^{FENCE}\n(.*?)^```", page.read_text(encoding="utf-8"), re.DOTALL | re.MULTILINE):
         for example in re.split(r"^\$ ", block, flags=re.MULTILINE)[1:]:
             yield re.match(r"((?:.*[\\|]\n)*.*)\n((?s:.*))", example).groups()
 
@@ -64,7 +66,7 @@ class GuideExamples(unittest.TestCase):
         environment = os.environ | {"PATH": path, "BROKERSCOPE_BOOTSTRAP": BROKER, "TZ": "UTC"}
         for page in PAGES:
             folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-            for name in ("resources", "examples"):
+            for name in ("resources", "examples", "scripts"):
                 (folder / name).symlink_to(PROJECT / name)
             for command, shown in examples_of(page):
                 with self.subTest(page.name, command=command):

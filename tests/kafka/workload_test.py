@@ -2,15 +2,20 @@
 """`scripts/kafka.sh workload`, which scripts/run.sh starts, on the broker that the fixture `workload` started."""
 
 import subprocess
+import sys
 import unittest
 from pathlib import Path
 
 from bscope import Follower, bscope, objects, wait_until
 
-KAFKA = Path(__file__).resolve().parents[2] / "scripts" / "kafka.sh"
+PROJECT = Path(__file__).resolve().parents[2]
+KAFKA = PROJECT / "scripts/kafka.sh"
+FAULTY_CLIENT = PROJECT / "scripts/samples/faulty_client.py"
+GUIDE_EXAMPLES = PROJECT / "tests/kafka/guide_examples_test.py"
 NAME = "workload"
 GROUP_TYPES = {"analytics": "classic", "recommendations": "consumer"}
 INITIAL_MEMBERS = 3
+DEPLOYED_MEMBERS = 16
 
 
 class Workload(unittest.TestCase):
@@ -21,6 +26,26 @@ class Workload(unittest.TestCase):
     def group_states(self):
         groups = objects(bscope("-b", self.bootstrap, "groups", "list", "--format", "json"))[0]
         return {group["group"]: group["state"] for group in groups}
+
+    def check_deployments(self):
+        with Follower("-b", self.bootstrap, "groups", "watch", "enricher", "--since", "10m") as watch:
+
+            def reasons():
+                return [event["reason"] for event in watch.objects if event["event"] == "memberLeft"]
+
+            watch.wait_until(lambda: len(reasons()) >= 2 * DEPLOYED_MEMBERS, "two deployments", 240)
+        self.assertNotIn("sessionTimeout", reasons()[:DEPLOYED_MEMBERS])
+        self.assertIn("sessionTimeout", reasons()[DEPLOYED_MEMBERS:])
+
+    def check_faulty_client(self):
+        for fixes, expected in (
+            ([], "closed the connection"),
+            (["--fix", "length"], "refused the record with error 2"),
+            (["--fix", "length", "checksum"], "is at offset"),
+        ):
+            command = [sys.executable, FAULTY_CLIENT, self.bootstrap, *fixes]
+            result = subprocess.run(command, capture_output=True, text=True, check=False)
+            self.assertIn(expected, result.stdout + result.stderr)
 
     def test_members_join_leave_and_time_out_until_stdin_closes(self):
         workload = subprocess.Popen([KAFKA, "workload", "--name", NAME], stdin=subprocess.PIPE)
@@ -51,6 +76,10 @@ class Workload(unittest.TestCase):
             return {finding["subject"]["group"] for finding in findings if finding["code"] == "CONSUMER_STUCK"}
 
         wait_until(lambda: stuck_groups() == {"invoicing"}, "the stuck partition")
+
+        subprocess.run([sys.executable, GUIDE_EXAMPLES, NAME], check=True)
+        self.check_faulty_client()
+        self.check_deployments()
 
         workload.communicate(timeout=120)
         self.assertEqual(workload.returncode, 0)

@@ -10,6 +10,7 @@
 #include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/traffic/proxy/fault_rules_panel.h"
 #include "ui/pages/traffic/proxy/proxy_bar.h"
 #include "ui/pages/traffic/proxy/proxy_form.h"
@@ -51,6 +52,19 @@ std::size_t heartbeatingClients(const ExchangeStore& store) {
     return connections.size();
 }
 
+void startProxy(MainWindow& window) {
+    window.showPage(Page::Traffic);
+    window.proxy().form().listenField().setText(QStringLiteral("127.0.0.1:0"));
+    window.proxy().start();
+}
+
+void addGroupsSample(PictureTour& tour, MainWindow& window, const QString& file) {
+    tour.addStep(
+        [&window, file] { window.workspace().open({window.findChild<FileLauncher*>()->extract(file)}, Page::Groups); });
+    tour.addWait(file,
+                 [&window] { return !window.workspace().isOpening() && !window.groupsLink().file()->isReading(); });
+}
+
 }  // namespace
 
 // Clicks the default button of each response, and Send, from the first JoinGroup to the commit.
@@ -82,9 +96,7 @@ void addProxyScenes(PictureTour& tour, MainWindow& window) {
     FindingsPanel& findings = window.traffic().findings();
     const std::array consumers{new QProcess(&tour), new QProcess(&tour)};
     tour.addStep([&window, &proxy, consumers] {
-        window.showPage(Page::Traffic);
-        proxy.form().listenField().setText(QStringLiteral("127.0.0.1:0"));
-        proxy.start();
+        startProxy(window);
         startConsumer(*consumers[0], proxy.status().bootstrap, 1);
         startConsumer(*consumers[1], proxy.status().bootstrap, 2);
     });
@@ -118,18 +130,35 @@ void addProxyScenes(PictureTour& tour, MainWindow& window) {
     });
 }
 
-void addSampleTimelineScenes(PictureTour& tour, MainWindow& window) {
-    tour.addStep([&window] {
-        window.workspace().open({window.findChild<FileLauncher*>()->extract(QStringLiteral("rolling-restart.bsrec"))},
-                                Page::Groups);
-    });
-    tour.addWait(QStringLiteral("the sample"),
-                 [&window] { return !window.workspace().isOpening() && !window.groupsLink().file()->isReading(); });
-    for (const auto& [scene, group] :
-         {std::pair{"groups-rolling-restart", "fulfilment"}, {"groups-killed-consumer", "payments"}}) {
-        tour.addScene(QLatin1String(scene),
-                      [&window, name = QLatin1String(group)] { window.groups().chooseGroup(name); });
+void addFaultyClientScene(PictureTour& tour, MainWindow& window) {
+    auto* client = new QProcess(&tour);
+    tour.addStep([] {});  // the proxy's bar learns of the connection after the tour
+    tour.addStep([&window] { startProxy(window); });
+    tour.addWait(QStringLiteral("the proxy"), [&window] { return window.proxy().status().isReady; });
+    for (const char* fixes : {"", "--fix length", "--fix length checksum"}) {
+        tour.addStep([&window, client, fixes] {
+            const QString proxy = QString::fromStdString(window.proxy().status().bootstrap.toString());
+            client->startCommand(
+                QStringLiteral("python3 scripts/samples/faulty_client.py %1 %2").arg(proxy, QLatin1String(fixes)));
+        });
+        tour.addWait(QStringLiteral("the faulty client"), [client] { return client->state() == QProcess::NotRunning; });
     }
+    constexpr int kFirstExchangeRow = 1;  // below the divider of its run
+    tour.addScene(QStringLiteral("traffic-faulty-client"),
+                  [&window] { window.traffic().table().selectRow(kFirstExchangeRow); });
+    tour.addStep([&window] { window.proxy().stop(); });
+}
+
+void addSampleTimelineScenes(PictureTour& tour, MainWindow& window) {
+    GroupsPage& page = window.groups();
+    addGroupsSample(tour, window, QStringLiteral("deployments.bsrec.xz"));
+    tour.addStep([&page] { page.chooseGroup(QStringLiteral("enricher")); });
+    tour.addScene(QStringLiteral("groups-deployments"), [&page] {
+        page.events().table().selectRow(0);
+        Q_EMIT page.events().rowChosen();
+    });
+    addGroupsSample(tour, window, QStringLiteral("rolling-restart.bsrec"));
+    tour.addScene(QStringLiteral("groups-killed-consumer"), [&page] { page.chooseGroup(QStringLiteral("payments")); });
     tour.addStep([&window] {
         FileLauncher& launcher = *window.findChild<FileLauncher*>();
         window.workspace().open(

@@ -7,7 +7,7 @@ namespace brokerscope {
 class MainWindow;
 class PictureTour;
 
-// The two timelines of the sample "Rolling restart".
+// The timelines of the samples.
 void addSampleTimelineScenes(PictureTour& tour, MainWindow& window);
 
 // For a broker that scripts/kafka.sh has seeded: its log directory, and two kcat consumers behind the
@@ -16,5 +16,8 @@ void addDemoBrokerScenes(PictureTour& tour, MainWindow& window, const QString& l
 void addProxyScenes(PictureTour& tour, MainWindow& window);  // the second part of those
 // For the same broker: Compose joins a group and commits an offset.
 void addConversationScene(PictureTour& tour, MainWindow& window);
+// For that broker with the workload, in a checkout: the faulty client runs through the proxy, and is fixed in two
+// steps.
+void addFaultyClientScene(PictureTour& tour, MainWindow& window);
 
 }  // namespace brokerscope

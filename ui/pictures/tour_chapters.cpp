@@ -7,6 +7,7 @@
 #include "ui/forms/json_editor.h"
 #include "ui/hexview/hex_view.h"
 #include "ui/inspector/bytes_pane.h"
+#include "ui/inspector/comparison_view.h"
 #include "ui/inspector/comparison_window.h"
 #include "ui/inspector/inspector.h"
 #include "ui/inspector/message_navigator.h"
@@ -396,10 +397,13 @@ void makeToolSteps(PictureTour& tour, MainWindow& window) {
         page.request().setShowingJson(false);
     });
     makeAnswerSteps(tour, window);
-    addWindowScene(tour, QStringLiteral("compose-versions"), tools.allVersions(), [&] {
+    tour.addStep([&] {
         tools.sendAtAllVersions();
         tools.allVersions().resize(tour.size());
     });
+    tour.addWait(QStringLiteral("the comparison of two versions"),
+                 [&tools] { return !tools.allVersions().comparison().isComparing(); });
+    addWindowScene(tour, QStringLiteral("compose-versions"), tools.allVersions(), [] {});
     addWindowScene(tour, QStringLiteral("compose-repeat"), tools.repeat(), [&tools] {
         tools.askToRepeat();
         tools.repeat().startOrStop();
@@ -538,6 +542,7 @@ bool addChapter(PictureTour& tour, MainWindow& window, std::size_t chapter) {
     if (const QString logs = demoLogDirectory(); !logs.isEmpty()) {
         chapters.emplace_back([&, logs](auto&...) { addDemoBrokerScenes(tour, window, logs); });
         chapters.emplace_back(addConversationScene);
+        chapters.emplace_back(addFaultyClientScene);
         chapters.emplace_back([&, logs](auto&...) { addWorkloadScenes(tour, window, logs); });
     }
     if (chapter < chapters.size()) {

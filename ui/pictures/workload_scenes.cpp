@@ -67,6 +67,8 @@ void addLargeScenes(PictureTour& tour, MainWindow& window) {
 void addWorkloadScenes(PictureTour& tour, MainWindow& window, const QString& logDirectory) {
     addStuckGroupScene(tour, window, QStringLiteral("groups-stuck"), QStringLiteral("invoicing"));
     addLiveTimelineScene(tour, window);
+    tour.addScene(QStringLiteral("cluster-problems"), [&window] { window.showPage(Page::Cluster); });
+    tour.addStep([&window] { window.showPage(Page::Groups); });
     tour.addScene(QStringLiteral("groups-all"), [&window] { window.groups().chooseAllGroups(); });
     tour.addStep([&window] { window.groups().chooseGroup(QStringLiteral("invoicing")); });
     tour.addStep([&window] { Q_EMIT window.groups().findings().links().clicked(FindingLinks::Link::Record); });
