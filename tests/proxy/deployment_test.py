@@ -106,6 +106,11 @@ class DeploymentCosts(unittest.TestCase):
         message = next(one["message"] for one in warnings if one["subject"]["group"] == "p2.coop")
         self.assertRegex(message, r"^6 members timed out in a deployment, leaving 45 partitions unread .*: (coop-\S+ ?){6}")
 
+    def test_a_long_list_of_members_has_whole_names_and_counts_the_rest(self):
+        sample = Path(__file__).parents[2] / "resources/samples/deployments.bsrec.xz"
+        findings = objects(bscope("findings", sample, "--group", "enricher", "--format", "json"))
+        self.assertRegex(findings[0]["message"], r"^16 members timed out .*: (enricher-\w{9}-\w{5},? ){7}and 9 more\b")
+
     def test_an_eager_rebalance_that_waits_for_the_dead_stops_every_partition(self):
         (event,) = reported_events("killed-deployment", "checkout.order-enricher")
         self.assertEqual((event["kind"], event["pausedPartitions"]), ("deployment", 120))

@@ -7,14 +7,14 @@
 #include "core/groups/timeline/unread_partitions.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMaxListedMembers = 20;
+// With the sentence before them, the names must fit into the detail of a finding.
+constexpr std::size_t kMaxMemberListBytes = 200;
 
 bool isWarningCode(std::string_view code) {
     return findingKinds().at(std::string(code)).severity != Severity::Note;
@@ -39,6 +39,19 @@ std::string_view commonCode(std::span<const MemberFailure> failures) {
         ->first;
 }
 
+// "a, b and 14 more"
+std::string listOfMembers(const std::set<std::string>& names) {
+    std::string list;
+    std::size_t listed = 0;
+    for (const std::string& name : names) {
+        if (listed > 0 && list.size() + name.size() > kMaxMemberListBytes) {
+            return fmt::format("{} and {} more", list, names.size() - listed);
+        }
+        list += listed++ > 0 ? ", " + name : name;
+    }
+    return list;
+}
+
 std::string failuresText(const TimelineSnapshot& timeline, std::size_t position,
                          std::span<const MemberFailure> failures) {
     const RebalanceRun& run = rebalanceRuns(timeline)->list[position];
@@ -59,10 +72,7 @@ std::string failuresText(const TimelineSnapshot& timeline, std::size_t position,
     if (const std::string host = sharedHostText(timeline, position); !host.empty()) {
         return fmt::format("{}. {}", text, host);
     }
-    const std::size_t total = names.size();
-    names.erase(std::next(names.begin(), static_cast<std::ptrdiff_t>(std::min(total, kMaxListedMembers))), names.end());
-    return fmt::format("{}: {}{}", text, fmt::join(names, ", "),
-                       names.size() < total ? fmt::format(" and {} more", total - names.size()) : "");
+    return fmt::format("{}: {}", text, listOfMembers(names));
 }
 
 void reportRunFailures(const TimelineSnapshot& timeline, std::size_t position, std::span<const MemberFailure> failures,

@@ -147,8 +147,10 @@ EpisodePart FindingTallies::partOf(const FindingKind& kind, const Occurrence& oc
                      .serial = ++m_serial,
                      .latest = occurrence,
                      .sum = occurrence.value};
-    part.latest.detail.resize(
-        std::min(occurrence.detail.size(), kind.isLoggedError ? kMaxLoggedDetailBytes : kMaxDetailBytes));
+    if (const std::size_t maxBytes = kind.isLoggedError ? kMaxLoggedDetailBytes : kMaxDetailBytes;
+        occurrence.detail.size() > maxBytes) {
+        part.latest.detail = occurrence.detail.substr(0, maxBytes) + "…";
+    }
     if (!kind.isLoggedError && !occurrence.detail.empty()) {
         part.details = {part.latest.detail};
     }
