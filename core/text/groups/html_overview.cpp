@@ -36,7 +36,7 @@ constexpr std::size_t kMaxOverviewEvents = 200;
 constexpr auto kActivityClasses =
     std::to_array<std::string_view>({"none", "members", "commit", "unknown", "growing", "paused", "stalled"});
 constexpr auto kActivityNames = std::to_array<std::string_view>(
-    {"no members", "has members", "commit", "unknown", "lag growing", "short pause", "not read"});
+    {"no members", "has members", "commit", "unknown", "lag growing", "short or planned pause", "not read"});
 
 struct HtmlAxis {
     std::int64_t fromMs = INT64_MAX;

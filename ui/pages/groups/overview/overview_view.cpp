@@ -85,8 +85,9 @@ std::vector<std::int64_t> resetTimes(const TimelineSnapshot& timeline) {
 }
 
 QString activityName(SpanKind kind) {
-    return QStringList{OverviewView::tr("no members"), OverviewView::tr("has members"), OverviewView::tr("commit"),
-                       OverviewView::tr("unknown"),    OverviewView::tr("lag growing"), OverviewView::tr("short pause"),
+    return QStringList{OverviewView::tr("no members"),  OverviewView::tr("has members"),
+                       OverviewView::tr("commit"),      OverviewView::tr("unknown"),
+                       OverviewView::tr("lag growing"), OverviewView::tr("short or planned pause"),
                        OverviewView::tr("not read")}
         .at(static_cast<int>(kind));
 }

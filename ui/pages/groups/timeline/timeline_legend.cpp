@@ -43,7 +43,7 @@ void paintLegend(QPainter& painter, const TimelineScene& scene) {
         return [&, colour, certainty](const QRect& rect) { paintBar(painter, rect, colour, certainty, palette); };
     };
     add(QT_TRANSLATE_NOOP("Timeline", "not read"), bar(palette.error, Certainty::Observed));
-    add(QT_TRANSLATE_NOOP("Timeline", "short pause"), bar(pauseColour(palette), Certainty::Observed));
+    add(QT_TRANSLATE_NOOP("Timeline", "short or planned pause"), bar(pauseColour(palette), Certainty::Observed));
     if (scene.folded != nullptr) {
         add(QT_TRANSLATE_NOOP("Timeline", "read"), bar(readColour(palette), Certainty::Observed));
         add(QT_TRANSLATE_NOOP("Timeline", "member"), bar(memberBarColour(scene, {}), Certainty::Observed));
