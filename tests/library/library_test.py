@@ -21,6 +21,8 @@ BUILD = Path(os.environ["BUILD_DIR"])
 CMAKE = os.environ["CMAKE"]
 WITHOUT_QT = "-DCMAKE_DISABLE_FIND_PACKAGE_Qt6=ON"
 MAX_EXAMPLE_LINES = 49
+# A command that names a module map cannot be run before the build.
+DEFAULT_OPTIONS = ("-DCMAKE_EXPORT_COMPILE_COMMANDS=ON", "-DCMAKE_CXX_SCAN_FOR_MODULES=OFF")
 MANUAL = (PROJECT / "docs/development/library.md").read_text()
 HEADERS = sorted(set(re.findall(r"core/[a-z_/]+\.h", MANUAL)))
 RELEASED_HEADER_COUNT = 17
@@ -37,7 +39,7 @@ def run(*command, status=0, cwd=None):
 
 
 def configure(source, build, *options, status=0):
-    return run(CMAKE, "-S", source, "-B", build, "-G", "Ninja", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON", *options, status=status)
+    return run(CMAKE, "-S", source, "-B", build, "-G", "Ninja", *DEFAULT_OPTIONS, *options, status=status)
 
 
 def compile_commands(build):
