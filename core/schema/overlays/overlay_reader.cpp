@@ -97,7 +97,7 @@ OverlayCondition readOverlayCondition(const SchemaObject& object) {
         condition.test = entry.test;
         const bool takesNames = entry.test == Test::ContainsAny || entry.test == Test::UnknownSetting;
         if (takesNames && json->is_string()) {
-            const std::vector<std::string>& names = knownNames(json->get<std::string>());
+            const std::vector<std::string>& names = knownNames(json->get_ref<const std::string&>());
             if (names.empty()) {
                 object.refuse(entry.word, "expected strings, or the name of a list in structs.json");
             }

@@ -381,9 +381,10 @@ std::vector<std::string> answerOutput(const TopicAnswer& answer, bool isJson) {
     for (const AnswerRow& row : answer.rows) {
         lines.push_back(isJson ? answerJson(name, answerFields(row)) : name + ": " + answerSentence(row));
     }
-    if (answer.left > 0) {
-        lines.push_back(isJson ? answerJson("more", {{"of", name}, {"number", signedCount(answer.left)}})
-                               : fmt::format("more: {} more of type {}", answer.left, name));
+    if (answer.left > 0 && isJson) {
+        lines.push_back(answerJson("more", {{"of", name}, {"number", signedCount(answer.left)}}));
+    } else if (answer.left > 0) {
+        lines.push_back(fmt::format("more: {} more of type {}", answer.left, name));
     }
     return lines;
 }

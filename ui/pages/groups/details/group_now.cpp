@@ -396,8 +396,8 @@ LaneStatus GroupNow::ofMembers(std::span<const std::uint32_t> members, std::int6
         } else {
             ++running;
             slow += m_slow.contains(MemberIndex{member}) ? 1 : 0;
-            if (const auto one = m_progress.find(lane.memberId); one != m_progress.end()) {
-                const std::int64_t rate = one->second.readPerHour;
+            if (const auto progress = m_progress.find(lane.memberId); progress != m_progress.end()) {
+                const std::int64_t rate = progress->second.readPerHour;
                 perHour = perHour < 0 || rate < 0 ? -1 : saturatedSum(perHour, rate);
             }
         }
