@@ -47,6 +47,8 @@ else()
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # g++ needs this to let ccache see through precompiled headers.
     target_compile_options(brokerscope_config INTERFACE -fpch-preprocess)
+    # In C++23, g++ 16.2 destroys a temporary twice in `for (… : a || f(temporary) ? b : c)`. So loops keep C++20's lifetimes.
+    target_compile_options(brokerscope_config INTERFACE $<$<COMPILE_LANGUAGE:CXX>:-fno-range-for-ext-temps>)
     # g++ often gives these warnings wrongly for inlined code of the standard library, so they are not errors.
     target_compile_options(
       brokerscope_config INTERFACE $<$<NOT:$<CONFIG:Debug>>:-Wno-error=restrict -Wno-error=array-bounds
