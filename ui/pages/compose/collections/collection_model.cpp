@@ -29,7 +29,7 @@ std::string summaryOf(const RequestPlan& plan) {
     return plan.name.empty() ? text : text + " · " + plan.name;
 }
 
-QString shownName(std::string_view fileName) {
+QString titleOfFileName(std::string_view fileName) {
     if (fileName.ends_with(kRequestSuffix)) {
         fileName.remove_suffix(kRequestSuffix.size());
     }
@@ -39,7 +39,7 @@ QString shownName(std::string_view fileName) {
 }  // namespace
 
 QString requestTitle(const std::string& file) {
-    return shownName(std::filesystem::path(file).filename().string());
+    return titleOfFileName(std::filesystem::path(file).filename().string());
 }
 
 const CollectedChain* ReadCollection::chainOf(const std::string& file, std::size_t& index) const {
@@ -99,7 +99,7 @@ void CollectionModel::setCollection(std::shared_ptr<const ReadCollection> read) 
         auto* folder = new QStandardItem(QString::fromStdString(chain.folder.empty() ? own : chain.folder));
         folder->setFlags(Qt::ItemIsEnabled);
         for (const CollectedRequest& request : chain.requests) {
-            addRequest(*folder, request.file, shownName(request.fileName()));
+            addRequest(*folder, request.file, titleOfFileName(request.fileName()));
         }
         appendRow(folder);
     }
@@ -126,7 +126,7 @@ void CollectionModel::addUnreadable() {
     folder->setFlags(Qt::ItemIsEnabled);
     for (const FileRemark& problem : m_read->prepared.problems) {
         if (!m_items.contains(problem.file)) {
-            addRequest(*folder, problem.file, shownName(std::filesystem::path(problem.file).filename().string()));
+            addRequest(*folder, problem.file, titleOfFileName(std::filesystem::path(problem.file).filename().string()));
             m_items[problem.file]->setEditable(false);
         }
     }
