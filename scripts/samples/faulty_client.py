@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A hand-written producer with two encoding mistakes, for the tutorial. It needs a cluster of one broker.
+"""A producer without a client library, with two encoding mistakes, for the tutorial. It needs a cluster of one broker.
 
 It asks for the metadata of the topic "clicks", and then writes one record to partition 0 over the same connection.
 """
