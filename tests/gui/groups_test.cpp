@@ -1,6 +1,7 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/schema/definitions/api_keys.h"
+#include "core/workbench/groups/group_watch.h"
 #include "core/workbench/workbench.h"
 #include "tests/support/open_source.h"
 #include "tests/support/temporary_path.h"
@@ -147,7 +148,7 @@ TEST_F(GroupsOfTheWindow, ATimelineGoesOnAfterAStopAndAfterConnectingAgain) {
     const std::int64_t pausedMs = feed.nowMs();
     ASSERT_TRUE(enter("second"));
     EXPECT_EQ(feed.nowMs(), pausedMs);
-    EXPECT_TRUE(timeline()->lanes.blind.empty()) << "the picture is frozen";
+    EXPECT_TRUE(timeline()->lanes.blind.empty()) << "the picture is frozen: " << timeline()->lanes.blind.front().why;
     m_window.groupsLink().setWatching(true);
     ASSERT_TRUE(hasMembers(2));
     EXPECT_TRUE(waitUntil([&] {
@@ -162,6 +163,44 @@ TEST_F(GroupsOfTheWindow, ATimelineGoesOnAfterAStopAndAfterConnectingAgain) {
     ASSERT_TRUE(waitUntil([&] { return !connected.isEmpty(); }));
     ASSERT_TRUE(enter("third") && hasMembers(3));
     EXPECT_LE(timeline()->firstMs, beganMs);
+}
+
+TEST_F(GroupsOfTheWindow, AReaderThatIsLateForAPauseSeesNoGap) {
+    ASSERT_TRUE(join());
+    Workbench& workbench = m_window.workbench();
+    GroupWatchOptions options;
+    options.recordsSinceMs = 0;
+    GroupWatch watch(workbench, SchemaRegistry::embedded(), options);
+    const auto send = [&workbench](std::int16_t apiKey, const std::string& body) {
+        SendRequest request;
+        request.apiKey = apiKey;
+        request.body = JsonBody{body};
+        const auto sent = workbench.send(std::move(request));
+        return waitUntil([&sent] { return sent.isFinished(); });
+    };
+    const auto readUntil = [&watch](const auto& isReached) {
+        return waitUntil([&] {
+            watch.next({});
+            return isReached(watch.status());
+        });
+    };
+    ASSERT_TRUE(readUntil([](const GroupWatchStatus& status) { return !status.isCatchingUp; }));
+    ASSERT_TRUE(send(api_key::kConsumerGroupHeartbeat, R"({"groupId":"late-reader","memberId":"one","memberEpoch":0,
+        "rebalanceTimeoutMs":1000,"subscribedTopicNames":["t"],"topicPartitions":[]})"));
+    ASSERT_TRUE(readUntil([](const GroupWatchStatus& status) { return !status.newRecordBytes.empty(); }));
+
+    const ExchangeId lastBefore{workbench.exchanges()->status().appended};
+    watch.cancel();
+    // The cancelled fetch ends with the response to its last request, and so before a later request completes.
+    ASSERT_TRUE(waitUntil([&] {
+        return std::ranges::any_of(workbench.exchanges()->since(lastBefore),
+                                   [](const auto& exchange) { return exchange->apiKey == api_key::kFetch; });
+    }));
+    ASSERT_TRUE(send(api_key::kListGroups, "{}"));
+    const auto isGap = [](const GroupEvent& event) { return std::holds_alternative<SourceBlind>(event.said); };
+    EXPECT_TRUE(std::ranges::none_of(watch.next({}), isGap));
+    EXPECT_EQ(watch.status().recordsProblem, "");
+    EXPECT_TRUE(std::ranges::any_of(watch.suspend(), isGap));
 }
 
 TEST_F(GroupsOfTheWindow, AWatchIsRecordedAndOpenedAgain) {

@@ -479,7 +479,7 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
     if (end && m_status.isCatchingUp) {
         m_status.pastProblem = end->problem ? end->problem->error.text() : m_status.pastProblem;
         endPass();
-    } else if (end) {
+    } else if (end && !m_isCancelled) {  // after cancel(), the gap begins with suspend()
         endRecords(*end, events);
     }
     return false;

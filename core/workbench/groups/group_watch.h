@@ -134,7 +134,7 @@ private:
     std::mutex m_mutex;
     std::condition_variable m_changed;
     bool m_hasNews = true;
-    bool m_isCancelled = false;
+    std::atomic<bool> m_isCancelled = false;
 };
 
 }  // namespace brokerscope
