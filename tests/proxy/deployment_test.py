@@ -106,6 +106,12 @@ class DeploymentCosts(unittest.TestCase):
         message = next(one["message"] for one in warnings if one["subject"]["group"] == "p2.coop")
         self.assertRegex(message, r"^6 members timed out in a deployment, leaving 45 partitions unread .*: (coop-\S+ ?){6}")
 
+    def test_waiting_for_dead_members_does_not_hide_the_next_timeouts(self):
+        # One broker. 16 eager Java consumers were killed four at a time, and each was replaced at once.
+        findings = objects(bscope("findings", path_of("replaced-at-once"), "--group", "enricher", "--format", "json"))
+        self.assertEqual([one["code"] for one in findings], ["SESSION_TIMEOUT"])
+        self.assertRegex(findings[0]["message"], r"^16 members timed out in a deployment")
+
     def test_a_long_list_of_members_has_whole_names_and_counts_the_rest(self):
         sample = Path(__file__).parents[2] / "resources/samples/deployments.bsrec.xz"
         findings = objects(bscope("findings", sample, "--group", "enricher", "--format", "json"))

@@ -61,6 +61,9 @@ struct PendingCauses {
     ScheduledProbe probe;
     std::int64_t delayMs = 0;      // Connect: as its latest assignment states it
     std::int64_t delayEndMs = -1;  // of the latest rebalance that had one
+    // Classic: the session of the member that last timed out, in ms since 1970; -1: none has.
+    std::int64_t expiredFromMs = -1;
+    std::int64_t expiredToMs = -1;
 };
 
 }  // namespace brokerscope

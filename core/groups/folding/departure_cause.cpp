@@ -238,11 +238,21 @@ TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell
     return member.heardMs >= 0 ? silence.ofHeartbeats() : silence.ofCommits();
 }
 
-void noteSilence(MemberCell& member, std::int64_t timeMs) {
+void noteExpiredSession(TimelineState& state, const MemberCell& member, std::int64_t timeMs) {
+    if (member.goneWhy == GroupReason::SessionTimeout && state.isClassic() && !state.isCooperative()) {
+        state.group.pending.expiredFromMs = timeMs - std::max(member.now.sessionTimeoutMs, 0);
+        state.group.pending.expiredToMs = timeMs;
+    }
+}
+
+void noteSilence(const TimelineState& state, MemberCell& member, std::int64_t timeMs) {
     constexpr std::int64_t kMinMemoryMs = 120'000;
     constexpr std::int64_t kMemoryFactor = 5;
     MemberActivity& activity = member.activity;
-    if (const std::int64_t silenceMs = timeMs - member.lastSignMs; silenceMs >= activity.laterSilenceMs) {
+    const PendingCauses& pending = state.group.pending;
+    const std::int64_t waitedMs = std::max<std::int64_t>(
+        std::min(timeMs, pending.expiredToMs) - std::max(member.lastSignMs, pending.expiredFromMs), 0);
+    if (const std::int64_t silenceMs = timeMs - member.lastSignMs - waitedMs; silenceMs >= activity.laterSilenceMs) {
         activity.laterSilenceMs = silenceMs;
         activity.laterSilenceEndMs = timeMs;
     }

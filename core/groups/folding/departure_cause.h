@@ -20,7 +20,10 @@ TriggerFinder::Guess inferDeparture(const TimelineState& state, const MemberCell
                                     std::int64_t toMs);
 
 // Takes the silence that ends at `timeMs`. A member's longest silence is forgotten once it has not recurred for long.
-void noteSilence(MemberCell& member, std::int64_t timeMs);
+// The time in which an eager rebalance may have waited for a dead member says nothing about its usual rate.
+void noteSilence(const TimelineState& state, MemberCell& member, std::int64_t timeMs);
+// Takes a member that departed at `timeMs`, for noteSilence().
+void noteExpiredSession(TimelineState& state, const MemberCell& member, std::int64_t timeMs);
 
 // A record of a new leader epoch shows that another coordinator has taken over.
 void noteCoordinatorChange(TimelineState& state, const GroupEvent& event);

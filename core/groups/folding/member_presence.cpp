@@ -275,6 +275,7 @@ void MemberPresence::depart(const GroupEvent& event, MemberIndex index, const Me
     m_state.erase(m_state.present, index);
     m_state.group.lastGoneMs = event.timeMs;
     m_state.group.isRecounted = true;
+    noteExpiredSession(m_state, cell, event.timeMs);
     if (why.reason != GroupReason::StaticReplaced) {
         noteLook(event);
         const bool wasSilent =

@@ -73,7 +73,7 @@ std::string TriggerFinder::words(const TriggerHint& hint) const {
 void TriggerFinder::sign(MemberIndex member, std::int64_t timeMs) {
     MemberCell& cell = m_state.touch(member);
     if (cell.lastSignMs >= 0) {
-        noteSilence(cell, timeMs);
+        noteSilence(m_state, cell, timeMs);
     }
     if (timeMs > cell.lastSignMs) {
         cell.firstSignMs = cell.signs == 0 ? timeMs : cell.firstSignMs;
