@@ -71,7 +71,11 @@ build_qt6_base() {
     -DFEATURE_{sql,xml,concurrent,vulkan,dbus,icu,glib,zstd,openssl,tabletevent,jpeg,gif,direct2d,tuiotouch}=OFF \
     -DFEATURE_system_{zlib,png,freetype,harfbuzz,pcre2,doubleconversion,textmarkdownreader}=OFF
 }
-build_qt6_svg() { with_cmake . -DBUILD_SHARED_LIBS=ON -DQT_BUILD_{EXAMPLES,TESTS}=OFF; }
+# It finds the header of the prefix's zlib before that of Qt's own copy, so it must link that library too.
+build_qt6_svg() {
+  sed -i "s#Qt::ZlibPrivate#$prefix/lib/libz.a#" src/svg/CMakeLists.txt
+  with_cmake . -DBUILD_SHARED_LIBS=ON -DQT_BUILD_{EXAMPLES,TESTS}=OFF
+}
 
 # Header-only libraries are the same on every system, so the installed packages serve.
 copy_headers() {
