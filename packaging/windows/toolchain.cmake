@@ -14,6 +14,8 @@ set(CMAKE_FIND_ROOT_PATH ${BROKERSCOPE_MINGW_PREFIX} ${compiler_prefix}/x86_64-w
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
 set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)
 set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
+# FindOpenSSL then links the system libraries that it needs after it.
+set(OPENSSL_USE_STATIC_LIBS ON)
 set(ENV{PKG_CONFIG_LIBDIR} ${BROKERSCOPE_MINGW_PREFIX}/lib/pkgconfig)
 
 # moc and rcc are those of Debian's Qt, which has the same version.
