@@ -476,10 +476,13 @@ bool GroupWatch::takeRecords(std::vector<GroupEvent>& events) {
         return true;
     }
     const auto end = m_tail->end();
+    if (m_isCancelled) {
+        return false;  // that end is neither a failure nor the end of the earlier records
+    }
     if (end && m_status.isCatchingUp) {
         m_status.pastProblem = end->problem ? end->problem->error.text() : m_status.pastProblem;
         endPass();
-    } else if (end && !m_isCancelled) {  // after cancel(), the gap begins with suspend()
+    } else if (end) {
         endRecords(*end, events);
     }
     return false;
