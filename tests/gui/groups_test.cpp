@@ -185,17 +185,16 @@ TEST_F(GroupsOfTheWindow, AReaderThatIsLateForAPauseSeesNoGap) {
         });
     };
     ASSERT_TRUE(readUntil([](const GroupWatchStatus& status) { return !status.isCatchingUp; }));
-    ASSERT_TRUE(send(api_key::kConsumerGroupHeartbeat, R"({"groupId":"late-reader","memberId":"one","memberEpoch":0,
-        "rebalanceTimeoutMs":1000,"subscribedTopicNames":["t"],"topicPartitions":[]})"));
+    // Only a new group is certain to write a record.
+    const std::string group = "late-" + std::to_string(QDateTime::currentMSecsSinceEpoch());
+    const std::string heartbeat = R"({"memberId":"one","memberEpoch":0,"rebalanceTimeoutMs":1000,
+        "subscribedTopicNames":["t"],"topicPartitions":[],"groupId":")";
+    ASSERT_TRUE(send(api_key::kConsumerGroupHeartbeat, heartbeat + group + R"("})"));
     ASSERT_TRUE(readUntil([](const GroupWatchStatus& status) { return !status.newRecordBytes.empty(); }));
 
-    const ExchangeId lastBefore{workbench.exchanges()->status().appended};
     watch.cancel();
-    // The cancelled fetch ends with the response to its last request, and so before a later request completes.
-    ASSERT_TRUE(waitUntil([&] {
-        return std::ranges::any_of(workbench.exchanges()->since(lastBefore),
-                                   [](const auto& exchange) { return exchange->apiKey == api_key::kFetch; });
-    }));
+    // A cancelled fetch ends once it has no request in flight. Another record makes the broker respond to one.
+    ASSERT_TRUE(send(api_key::kConsumerGroupHeartbeat, heartbeat + group + R"(-2"})"));
     ASSERT_TRUE(send(api_key::kListGroups, "{}"));
     const auto isGap = [](const GroupEvent& event) { return std::holds_alternative<SourceBlind>(event.said); };
     EXPECT_TRUE(std::ranges::none_of(watch.next({}), isGap));
