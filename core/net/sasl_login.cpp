@@ -1,6 +1,7 @@
 #include "core/net/sasl_login.h"
 
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/request_frame.h"
@@ -31,7 +32,8 @@ std::string roundText(std::string_view direction, std::string_view token) {
     for (std::size_t at = text.find("****"); at != text.npos; at = text.find("****", at)) {
         text.replace(at, text.find_first_not_of('*', at) - at, "***");
     }
-    return fmt::format("{} {}", direction, escapedControls(text.substr(0, kMaxShownBytes), LineBreaks::Escaped));
+    return fmt::format("{} {}", direction,
+                       escapedControls(leadingCharacters(text, kMaxShownBytes), LineBreaks::Escaped));
 }
 
 Result<std::shared_ptr<const ByteBuffer>> oneFieldRequest(const SchemaRegistry& registry,
@@ -148,7 +150,7 @@ Result<SaslLogin::Step> SaslLogin::takeHandshake(const NodeRef& body) {
 
 Result<SaslLogin::Step> SaslLogin::takeAuthenticate(const NodeRef& body) {
     if (const std::int64_t code = integerField(body, "errorCode", -1); code != 0) {
-        const std::string text = textField(body, "errorMessage").value_or("").substr(0, kMaxShownBytes);
+        const std::string text(leadingCharacters(textField(body, "errorMessage").value_or(""), kMaxShownBytes));
         const std::string refusal = m_registry.errorName(static_cast<int>(code)) + (text.empty() ? "" : ", " + text);
         m_rounds.push_back("< " + refusal);
         return std::unexpected(m_mechanism->explainRefusal(refusal));

@@ -80,10 +80,12 @@ std::string payloadInFull(const Payload& payload) {
     const ByteView bytes = payload.walk.bytes;
     const std::size_t dumped = std::min(bytes.size(), kMaxShownBytes / 16);
     text += payload.json.empty() ? hexDump(bytes.first(dumped))
-                                 : indentedJson(std::string_view(payload.json).substr(0, kMaxShownBytes));
+                                 : indentedJson(leadingCharacters(payload.json, kMaxShownBytes));
     text +=
         (payload.json.empty() ? dumped < bytes.size() : payload.json.size() > kMaxShownBytes) ? "\n… truncated" : "";
-    return payload.walk.unknownFields > 0 ? text + '\n' + unknownFieldsLine(payload).substr(0, kMaxShownBytes) : text;
+    return payload.walk.unknownFields > 0
+               ? text + '\n' + std::string(leadingCharacters(unknownFieldsLine(payload), kMaxShownBytes))
+               : text;
 }
 
 const Diagnostic* schemaProblemOf(const Payload& payload) {

@@ -1,5 +1,6 @@
 #include "app/cli/requests/producer_verdict.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/records/control_record.h"
 #include "core/records/record_reader.h"
@@ -56,8 +57,8 @@ ProducerResult judgeProducer(const ProducerClaims& claims, const SendResult& fet
     for (const std::string& value : *log) {
         constexpr std::size_t kMaxQuotedValue = 60;
         if (!claims.isOk.contains(value)) {
-            return {.message =
-                        "the topic has a value that is no line of the input: " + value.substr(0, kMaxQuotedValue)};
+            return {.message = "the topic has a value that is no line of the input: " +
+                               std::string(leadingCharacters(value, kMaxQuotedValue))};
         }
         if (!written.insert(value).second) {
             values[ProducerVerdict::Duplicated].insert(value);

@@ -2,6 +2,7 @@
 
 #include "core/base/notation/notation_text.h"
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/text_scan.h"
 #include "core/capture/log_lines/java_text.h"
 #include "core/capture/log_lines/log_wrapper.h"
 #include "core/codec/frame_size.h"
@@ -259,7 +260,7 @@ ProtocolLine brokerLine(std::string_view text, const Limits& limits) {
     line.client = loggedEndpoint(textBetween(line.channel, "-", "-"));
     const JsonValue& information = loggedMember(entry, "clientInformation");
     if (const std::string name = memberText(information, "softwareName"); !name.empty() && name != "unknown") {
-        line.software = (name + ' ' + memberText(information, "softwareVersion")).substr(0, kMaxLoggedNameBytes);
+        line.software = leadingCharacters(name + ' ' + memberText(information, "softwareVersion"), kMaxLoggedNameBytes);
     }
     if (auto* members = std::get_if<JsonValue::Object>(&entry.data)) {
         for (JsonMember& member : *members) {

@@ -1,5 +1,6 @@
 #include "core/exchange/connection/exchange_summarizer.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/codec/frame_walk.h"
 #include "core/codec/null_sink.h"
 #include "core/exchange/answer_sink.h"
@@ -117,7 +118,7 @@ void ExchangeSummarizer::noteClientSoftware(Exchange& exchange) {
         const NodeRef body = bodyOf(requestTree(m_registry, exchange, m_choice, m_limits));
         if (const auto name = body.isValid() ? textField(body, "clientSoftwareName") : std::nullopt) {
             const std::string software = *name + ' ' + textField(body, "clientSoftwareVersion").value_or("");
-            m_clientSoftware = std::make_shared<const std::string>(software.substr(0, kMaxSoftwareBytes));
+            m_clientSoftware = std::make_shared<const std::string>(leadingCharacters(software, kMaxSoftwareBytes));
         }
     }
     if (m_clientSoftware != nullptr) {

@@ -1,5 +1,6 @@
 #include "core/exchange/summary/info_template.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/base/strings/text_template.h"
 #include "core/base/strings/utc_time.h"
 #include "core/base/strings/utf8.h"
@@ -184,7 +185,7 @@ std::string infoList(const std::vector<std::string>& items, std::size_t total, b
 
 std::string boundedInfo(std::string_view line) {
     constexpr std::size_t kMaxBytes = 1000;
-    return displayUtf8(asBytes(line.substr(0, kMaxBytes))) + (line.size() > kMaxBytes ? "…" : "");
+    return displayUtf8(asBytes(leadingCharacters(line, kMaxBytes))) + (line.size() > kMaxBytes ? "…" : "");
 }
 
 }  // namespace brokerscope

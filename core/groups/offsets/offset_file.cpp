@@ -4,6 +4,7 @@
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/csv_cells.h"
 #include "core/base/strings/text_conversion.h"
+#include "core/base/strings/text_scan.h"
 
 #include <algorithm>
 #include <charconv>
@@ -31,10 +32,11 @@ public:
         }
         if (!readDigits(partition, key.second)) {
             return fmt::format("the partition \"{}\" must consist of digits only",
-                               partition.substr(0, kMaxQuotedCellBytes));
+                               leadingCharacters(partition, kMaxQuotedCellBytes));
         }
         if (offset && !readDigits(*offset, number)) {
-            return fmt::format("the offset \"{}\" must consist of digits only", offset->substr(0, kMaxQuotedCellBytes));
+            return fmt::format("the offset \"{}\" must consist of digits only",
+                               leadingCharacters(*offset, kMaxQuotedCellBytes));
         }
         if (const auto [entry, isNew] = offsets.emplace(key, number); !isNew && entry->second != number) {
             return fmt::format("{}-{} already has another offset", topic, key.second);

@@ -1,5 +1,6 @@
 #include "core/investigation/findings/finding_tallies.h"
 #include "core/base/saturated.h"
+#include "core/base/strings/text_scan.h"
 #include "core/investigation/findings/episode_findings.h"
 #include <utility>
 
@@ -149,7 +150,7 @@ EpisodePart FindingTallies::partOf(const FindingKind& kind, const Occurrence& oc
                      .sum = occurrence.value};
     if (const std::size_t maxBytes = kind.isLoggedError ? kMaxLoggedDetailBytes : kMaxDetailBytes;
         occurrence.detail.size() > maxBytes) {
-        part.latest.detail = occurrence.detail.substr(0, maxBytes) + "…";
+        part.latest.detail = std::string(leadingCharacters(occurrence.detail, maxBytes)) + "…";
     }
     if (!kind.isLoggedError && !occurrence.detail.empty()) {
         part.details = {part.latest.detail};

@@ -1,5 +1,6 @@
 #include "core/investigation/text_logs/log_excerpt.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
 #include "core/capture/log_lines/log_lines.h"
 #include "core/investigation/text_logs/log_parser.h"
@@ -19,7 +20,7 @@ Result<LogExcerpt> readLogExcerpt(const ByteSource& source, const LogPlace& want
     };
     const auto addLine = [&](std::string_view line, std::uint64_t at) {
         if (at + kNeighbours >= number) {
-            excerpt.lines.push_back({at, displayUtf8(asBytes(line.substr(0, kMaxShownBytes)))});
+            excerpt.lines.push_back({at, displayUtf8(asBytes(leadingCharacters(line, kMaxShownBytes)))});
         }
         if (at == number) {
             isUnchanged = std::hash<std::string_view>()(line) == wanted.hash;

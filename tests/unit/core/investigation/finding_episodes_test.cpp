@@ -247,5 +247,12 @@ TEST(FindingEpisodes, TheirNumberIsBounded) {
     EXPECT_EQ(tallies.findings().at(0).episodes.size(), 20U);
 }
 
+TEST(FindingEpisodes, ALongDetailIsCutBetweenCharacters) {
+    const std::string start(399, 'a');
+    FindingTallies tallies;
+    tallies.hit("THROTTLED", {}, {kEpisodeStartMs, {1}, start + "über"});
+    EXPECT_EQ(tallies.episodeParts().back().latest.detail, start + "…");
+}
+
 }  // namespace
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/models/traffic_client.h"
 
+#include "core/base/strings/text_scan.h"
 #include "core/exchange/summary/experiment.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/text/formats/assignment_text.h"
@@ -21,7 +22,7 @@ QString TrafficClient::name() const {
     if (clientId.empty()) {
         return tr("(no client ID)");
     }
-    return QString::fromStdString(escapedName(clientId.substr(0, kMaxNameBytes)));
+    return QString::fromStdString(escapedName(leadingCharacters(clientId, kMaxNameBytes)));
 }
 
 }  // namespace brokerscope
