@@ -3,7 +3,7 @@ if(NOT DEFINED PROJECT_NAME)
   set(CMAKE_OSX_DEPLOYMENT_TARGET 14.4 CACHE STRING "The oldest macOS to run on; Qt 6.12 needs 14.4")
   include(cmake/PreferClang.cmake)
 endif()
-project(brokerscope VERSION 0.6.0 LANGUAGES C CXX)
+project(brokerscope VERSION 0.7.0 LANGUAGES C CXX)
 
 # As a sub-project it is the library alone, with the live half where Qt is installed (docs/development/library.md).
 set(with_qt ON)
