@@ -27,7 +27,7 @@ PROGRAM_FOLDERS = ("examples", "tests/bench", "tests/fuzz")
 TYPED_IN_TESTS = "tests/bench/bench_*.py"
 # Each program has one of these, so a batch renames them.
 ENTRY_POINTS = ("main", "LLVMFuzzerTestOneInput")
-MAX_BATCH_BYTES = 450_000
+MAX_BATCH_BYTES = 1_400_000
 DECLARED_NAME = re.compile(r"^(?!namespace|TEST|using namespace)\w[^(=;{\n]*?[ *&](\w+)(?: ?[(=;{\[]| :| final)", re.MULTILINE)
 COMPILE_ERROR = "[clang-diagnostic-error]"
 
