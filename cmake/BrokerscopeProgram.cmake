@@ -1,10 +1,10 @@
 # brokerscope_program(<target> [DESCRIPTION <text>])
-# In a build that optimizes only the decoder: the optimized JSON parser, ahead of the libraries.
+# In a build that optimizes only the decoder: optimized copies of common templates, ahead of the libraries.
 # On Windows: the manifest that makes UTF-8 the encoding of arguments, environment and paths, the icon and the version.
 function(brokerscope_program target)
   cmake_parse_arguments(arg "" "DESCRIPTION" "" ${ARGN})
-  if(TARGET brokerscope_json_parser)
-    target_sources(${target} PRIVATE $<TARGET_OBJECTS:brokerscope_json_parser>)
+  if(TARGET brokerscope_optimized_templates)
+    target_sources(${target} PRIVATE $<TARGET_OBJECTS:brokerscope_optimized_templates>)
   endif()
   if(NOT WIN32)
     return()
