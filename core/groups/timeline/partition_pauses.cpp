@@ -13,6 +13,17 @@ std::int64_t pollDoubtMs(const OwnershipInterval& interval) {
     return interval.evidence.source == EventSource::Describe ? interval.span.doubtMs : 0;
 }
 
+// The owner's commits may show that it was still reading long after the previous poll.
+std::int64_t earliestRelease(const OwnershipInterval& unowned, const std::vector<UnreadPeriod>& ownerPauses) {
+    const std::int64_t seenMs = unowned.span.fromMs;
+    const std::int64_t previousPollMs = seenMs - pollDoubtMs(unowned);
+    const auto pause = std::ranges::lower_bound(ownerPauses, seenMs, {}, &UnreadPeriod::toMs);
+    if (pause == ownerPauses.end() || pause->fromMs > seenMs || pause->earliestMs == UnreadPeriod::kUnknown) {
+        return previousPollMs;
+    }
+    return std::max(previousPollMs, pause->earliestMs);
+}
+
 bool isOfCoordinator(const StateInterval& state) {
     const EventSource source = state.evidence.source;
     return source == EventSource::Offsets || source == EventSource::Describe || source == EventSource::BrokerLog;
@@ -136,7 +147,7 @@ std::optional<UnreadPeriod> PartitionPauses::unownedPeriod(const Intervals& inte
         period.earliestMs = UnreadPeriod::kUnknown;
         return period;
     }
-    period.earliestMs -= pollDoubtMs(unowned);
+    period.earliestMs = earliestRelease(unowned, m_members.ofMembers[static_cast<std::size_t>(owner)]);
     if (isTaken && end == at + 1) {
         // Polls miss a first generation that the next member ends, although its member reads until its heartbeat.
         const bool mayHideGeneration =

@@ -1,5 +1,6 @@
 #include "core/groups/timeline/unread_partitions.h"
 
+#include "tests/unit/core/groups/group_story.h"
 #include "tests/unit/core/groups/sources/committing_group.h"
 
 #include <gmock/gmock.h>
@@ -89,6 +90,32 @@ TEST(UnreadSum, AFigureIsABoundUnlessItIsWithinAFifth) {
     EXPECT_GE(longestOf(5'000, 10'000).value, 15'000);
     EXPECT_EQ(longestOf(UnreadPeriod::kUnknown, 12'000), (Figure{8'000, Figure::Bound::AtLeast}));
     EXPECT_FALSE(longestOf(UnreadPeriod::kUnknown, 20'000).isKnown());
+}
+
+// Polls are 30 s apart while the window shows another page. The second one finds that B has left.
+TEST(LeaveBetweenPolls, ItsPauseBeginsAtTheLastCommit) {
+    using stories::has;
+    constexpr std::int64_t kFirstPollMs = CommittingGroup::kStartMs;
+    stories::GroupStory polls(GroupType::Classic, EventSource::Describe);
+    polls.at(kFirstPollMs).since(kFirstPollMs).group("Stable", -1).member(has("A", -1, {0})).member(has("B", -1, {1}));
+    polls.roster({"A", "B"});
+    polls.at(kFirstPollMs + 30'000).group("PreparingRebalance", -1).roster({"A"});
+    polls.at(kFirstPollMs + 30'500).group("Stable", -1).member(has("A", -1, {0, 1})).roster({"A"});
+    stories::GroupStory records(GroupType::Classic);
+    for (std::int64_t timeMs = 1'500; timeMs <= 29'500; timeMs += 2'000) {
+        records.at(kFirstPollMs + timeMs).say(OffsetsCommitted{{}, stories::orders({0, 1}), false, 0});
+    }
+    std::vector<GroupEvent> events = polls.events();
+    events.insert(events.end(), records.events().begin(), records.events().end());
+    std::ranges::stable_sort(events, {}, &GroupEvent::timeMs);
+    GroupTimeline timeline = stories::timelineOf(events);
+    timeline.finish();
+    const auto unread = unreadPartitions(*timeline.snapshot());
+    UnreadSum sum;
+    for (const UnreadPeriod& period : unread->ofPartition(PartitionIndex{1})) {
+        sum.add(period, 0, kFirstPollMs + 30'500);
+    }
+    EXPECT_NEAR(static_cast<double>(sum.cost().longestMs.value), 1'000, 100);
 }
 
 }  // namespace
