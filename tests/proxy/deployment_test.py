@@ -139,6 +139,11 @@ class DeploymentCosts(unittest.TestCase):
         self.assertEqual(titles, ["Start**", "Deployment**", "Deployment, timeouts** (warning)", "Deployment**"])
         self.assertRegex(text, r"It cost [56]\.\d times as much as the deployment of 08:50:40\.")
 
+    def test_the_report_of_a_saved_workspace_has_its_saved_timelines(self):
+        saved = Path(__file__).parents[1] / "unit/ui/shell/view-11.bsrec.xz"
+        text = bscope("groups", "watch", "risk.scorer", "--file", saved, "--format", "markdown").stdout
+        self.assertIn("of getting payments.settled-7 (inferred)", text)
+
 
 if __name__ == "__main__":
     unittest.main()
