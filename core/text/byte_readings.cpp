@@ -107,7 +107,7 @@ std::string varintArithmetic(ByteView bytes) {
     for (std::size_t i = 0; i < bytes.size() && i < kLongestVarint; ++i) {
         const std::uint64_t bits = bytes[i] & 0x7fU;
         value |= bits << (7 * i);
-        sum += i == 0 ? fmt::format("0x{:02x}", bits) : fmt::format(" + 0x{:02x} << {}", bits, 7 * i);
+        sum += i == 0 ? fmt::format("0x{:02x}", bits) : fmt::format(" + (0x{:02x} << {})", bits, 7 * i);
     }
     return bytes.size() < 2 ? std::to_string(value) : sum + " = " + std::to_string(value);
 }

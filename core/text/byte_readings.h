@@ -23,7 +23,7 @@ std::vector<ByteReading> byteReadings(ByteView bytes);
 // The two's complement number that at most eight bytes make, the highest first; 0 for none.
 std::int64_t signedBigEndian(ByteView bytes);
 
-// How an unsigned varint is put together: "0x2c + 0x02 << 7 = 300"; a single byte is its own value: "7".
+// How an unsigned varint is put together: "0x2c + (0x02 << 7) = 300"; a single byte is its own value: "7".
 std::string varintArithmetic(ByteView bytes);
 
 }  // namespace brokerscope

@@ -129,7 +129,7 @@ TEST(Cases, C021_AbsentAndExplicitDefaultAreToldApart) {
 }
 
 TEST(Cases, C022_VarintIsPutTogether) {
-    EXPECT_EQ(varintArithmetic(*bytesOf("ac02")), "0x2c + 0x02 << 7 = 300");
+    EXPECT_EQ(varintArithmetic(*bytesOf("ac02")), "0x2c + (0x02 << 7) = 300");
     EXPECT_EQ(varintArithmetic(*bytesOf("7f")), "127");
 }
 
@@ -280,7 +280,7 @@ TEST(Explanation, LongVarintShowsItsSum) {
     const std::string name(127, 'x');
     const auto tree = decodeBody("MetadataRequest", 9, "028001" + toHex(asBytes(name)) + "0001000000");
     EXPECT_EQ(explained(tree, 1),
-              "80 01 unsigned varint 128 (0x00 + 0x01 << 7 = 128): compact string, so 128 − 1 = 127 "
+              "80 01 unsigned varint 128 (0x00 + (0x01 << 7) = 128): compact string, so 128 − 1 = 127 "
               "bytes follow; 0 would mean null");
 }
 

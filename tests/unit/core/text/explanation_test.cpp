@@ -24,7 +24,8 @@ std::string explainedAt(std::uint64_t offset, const char* hex) {
 TEST(Explanation, ZigzagNumbersSayHowTheyAreRead) {
     EXPECT_EQ(explainedAt(0, "0a 01 01"), "0a zigzag varint, 10 is even: 10 / 2 = 5");
     EXPECT_EQ(explainedAt(0, "09 01 01"), "09 zigzag varint, 9 is odd: −(9 + 1) / 2 = -5");
-    EXPECT_EQ(explainedAt(0, "ac02 01 01"), "ac 02 zigzag varint, 0x2c + 0x02 << 7 = 300, 300 is even: 300 / 2 = 150");
+    EXPECT_EQ(explainedAt(0, "ac02 01 01"),
+              "ac 02 zigzag varint, 0x2c + (0x02 << 7) = 300, 300 is even: 300 / 2 = 150");
 }
 
 TEST(Explanation, ZigzagLengthsAreNoInt8) {

@@ -108,7 +108,7 @@ TEST(PrimitiveCalculator, ExplainsEachRunOfBytes) {
     ASSERT_EQ(read.lines.size(), 2u);
     EXPECT_THAT(read.lines[0].text, HasSubstr("7 − 1 = 6 bytes follow"));
     EXPECT_EQ(read.lines[1].span.offset, 1u);
-    EXPECT_THAT(decoded("UNSIGNED_VARINT", "ac 02").lines[0].text, HasSubstr("0x2c + 0x02 << 7 = 300"));
+    EXPECT_THAT(decoded("UNSIGNED_VARINT", "ac 02").lines[0].text, HasSubstr("0x2c + (0x02 << 7) = 300"));
     EXPECT_THAT(decoded("VARINT", "ab 02").lines[0].text, HasSubstr("299 is odd"));
 }
 
