@@ -41,6 +41,23 @@ void visitFetchedRecords(const SchemaRegistry& registry, const Exchange& exchang
     }
 }
 
+std::optional<std::int64_t> requestedOffset(const SchemaRegistry& registry, const Exchange& exchange,
+                                            const TopicNames& names, std::string_view topic, std::int32_t partition,
+                                            const SchemaChoice& choice, const Limits& limits) {
+    const auto tree = requestTree(registry, exchange, choice, limits);
+    for (const NodeRef& requested : elementsField(bodyOf(tree), "topics")) {
+        if (!isTopic(requested, exchange, names, topic)) {
+            continue;
+        }
+        for (const NodeRef& one : elementsField(requested, "partitions")) {
+            if (integerField(one, "partition", -1) == partition) {
+                return integerField(one, "fetchOffset", -1);
+            }
+        }
+    }
+    return std::nullopt;
+}
+
 bool hasFetchedTopic(const NodeRef& body, const Exchange& exchange, std::string_view topic) {
     static const TopicNames kNoNames;
     return std::ranges::any_of(elementsField(body, "responses"),

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string_view>
 
 namespace brokerscope {
@@ -15,6 +16,11 @@ namespace brokerscope {
 void visitFetchedRecords(const SchemaRegistry& registry, const Exchange& exchange, const TopicNames& names,
                          std::string_view topic, const std::function<void(std::int32_t partition, ByteView set)>& take,
                          const SchemaChoice& choice, const Limits& limits);
+
+// The offset from which that Fetch asks for a partition of `topic`. Nothing: the request does not name the partition.
+std::optional<std::int64_t> requestedOffset(const SchemaRegistry& registry, const Exchange& exchange,
+                                            const TopicNames& names, std::string_view topic, std::int32_t partition,
+                                            const SchemaChoice& choice, const Limits& limits);
 
 // Whether `body`, the response of that Fetch, has partitions of the topic.
 bool hasFetchedTopic(const NodeRef& body, const Exchange& exchange, std::string_view topic);

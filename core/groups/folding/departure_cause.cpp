@@ -92,7 +92,7 @@ public:
             return {GroupReason::Left, fmt::format("last seen {} ms earlier, {}", m_maxMs, sessionText())};
         }
         const bool isGenerationOnly = m_minMs < 0;
-        if (!isSteady || haveOthersPaused(isGenerationOnly) ||
+        if (!isSteady || haveOthersPaused(isGenerationOnly) || m_state.mayLackRecordsSince(m_member.aliveMs) ||
             m_state.isBlindWithin(m_member.aliveMs, m_member.aliveMs + m_maxMs)) {
             return {};
         }

@@ -7,10 +7,13 @@ namespace {
 
 constexpr std::uint32_t kMinSteadySigns = 3;
 
+// The last commit that was seen may not be its last.
+bool mayHaveLaterCommits(const TimelineState& state, const MemberCell& member) {
+    return member.heardMs < 0 && state.mayLackRecordsSince(std::max(member.activity.commitMs, member.arrivedMs));
+}
+
 std::int64_t signIntervalMs(const TimelineState& state, const MemberCell& member) {
-    const bool lacksCommits =
-        member.heardMs < 0 && state.group.blindSince[static_cast<std::size_t>(EventSource::Offsets)] >= 0;
-    return member.signs >= kMinSteadySigns && !lacksCommits ? member.longestSilenceMs : -1;
+    return member.signs >= kMinSteadySigns && !mayHaveLaterCommits(state, member) ? member.longestSilenceMs : -1;
 }
 
 // Its silence shows that it was away only if it would have committed otherwise.
@@ -66,9 +69,10 @@ LastSign lastSignOfDeparted(const TimelineState& state, const MemberCell& member
     }
     // A member commits as it closes.
     const std::int64_t listedMs = lastListedMs(state, member);
+    const bool hasClosingCommit = listedMs > 0 && sign.timeMs >= listedMs && !mayHaveLaterCommits(state, member);
     return {.timeMs = std::max(sign.timeMs, listedMs),
             .intervalMs = sign.intervalMs,
-            .isLastRead = listedMs == member.presence.timeMs || (listedMs > 0 && sign.timeMs >= listedMs)};
+            .isLastRead = listedMs == member.presence.timeMs || hasClosingCommit};
 }
 
 std::vector<std::pair<MemberIndex, LastSign>> lastCommitsOfMembers(const TimelineState& state) {
@@ -85,7 +89,8 @@ std::vector<std::pair<MemberIndex, LastSign>> lastCommitsOfMembers(const Timelin
     for (const MemberIndex index : state.present) {
         const MemberCell& member = state.members[static_cast<std::size_t>(index)];
         if (member.heardMs < 0 && !seenJoining.contains(index)) {
-            commits.emplace_back(index, LastSign{member.activity.commitMs, signIntervalMs(state, member)});
+            const LastSign commit{member.activity.commitMs, signIntervalMs(state, member)};
+            commits.emplace_back(index, mayHaveLaterCommits(state, member) ? LastSign() : commit);
         }
     }
     return commits;

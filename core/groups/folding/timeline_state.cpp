@@ -111,6 +111,15 @@ bool TimelineState::isBlindWithin(std::int64_t fromMs, std::int64_t toMs) const 
     return false;
 }
 
+bool TimelineState::mayLackRecordsSince(std::int64_t timeMs) const {
+    for (std::size_t i = lanes.blind.size(); i > 0; --i) {
+        if (const BlindInterval& gap = lanes.blind[i - 1]; gap.source == EventSource::Offsets) {
+            return gap.span.toMs > timeMs;
+        }
+    }
+    return false;
+}
+
 void TimelineState::conclude(TimelineFact fact, const EventEvidence& evidence, Certainty certainty) {
     concludeSince(momentMs, std::move(fact), evidence, certainty);
 }

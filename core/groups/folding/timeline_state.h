@@ -79,6 +79,8 @@ struct TimelineState {
     bool isConnect() const { return group.now.protocolType == "connect"; }
     // Nobody saw the group for a part of that time.
     bool isBlindWithin(std::int64_t fromMs, std::int64_t toMs) const;
+    // Records of __consumer_offsets may be missing between that time and this moment.
+    bool mayLackRecordsSince(std::int64_t timeMs) const;
     template <class Set, class Value>
     void insert(Set& set, const Value& value) {
         if (set.insert(value).second) {

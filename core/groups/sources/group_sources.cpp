@@ -19,6 +19,7 @@
 #include "core/storage/consumer_offsets/group_type.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <map>
 #include <optional>
 #include <span>
@@ -29,6 +30,9 @@ namespace {
 // An answer that refuses has no records: longer ones are not looked through for it.
 constexpr std::size_t kLongestRefusal = 65536;
 constexpr double kStaleMetadataMs = 1000;
+// The start and the end of a gap come after the events of the record that precedes it.
+constexpr std::uint32_t kGapStartIndex = 0xfffffffe;
+constexpr std::uint32_t kGapEndIndex = 0xffffffff;
 
 // Empty: all topics. An empty list asks for none since version 1, where null is all: then the name that no topic has.
 std::set<std::string> askedTopics(const NodeRef& request, const Exchange& exchange) {
@@ -72,6 +76,9 @@ struct GroupSources::Builders {
     void takeMetadata(const Exchange& exchange);
     void takeFetch(const Exchange& exchange);
     void noteLogEnds(const Exchange& exchange, std::int64_t answeredMs);
+    void noteSkippedFetches(const Exchange& exchange, std::int32_t partition, ByteView set);
+    // For each group of the partition's records. The gap begins with the last of those.
+    void reportGap(std::int32_t partition, std::int64_t timeMs, const SourceBlind& gap);
     void takeRefusals(const Exchange& exchange);
     void takeLoss(const Exchange& exchange);
     void noteCoordinator(const Endpoint& broker, std::span<const GroupEvent> events);
@@ -105,6 +112,7 @@ struct GroupSources::Builders {
     std::set<std::int32_t> wholeLogs;             // partitions that are read from their start
     std::map<std::int32_t, std::int64_t> lastMs;  // of the records of each partition
     std::map<std::int32_t, std::int64_t> completeSinceMs;
+    std::set<std::int32_t> afterGap;  // partitions whose next offset jumps for another reason than compaction
     std::map<std::string, std::set<std::string>, std::less<>> subscriptions;
     std::map<std::string, GroupType, std::less<>> groups;
     std::map<std::string, Endpoint, std::less<>> coordinators;  // who listed or described each group last
@@ -191,6 +199,49 @@ void GroupSources::Builders::noteLogEnds(const Exchange& exchange, std::int64_t 
     }
 }
 
+// A saved workspace lacks most Fetch responses, and a capture may lack some. After compaction the offsets jump too, but
+// then the request asks for the offset that follows the last record.
+void GroupSources::Builders::noteSkippedFetches(const Exchange& exchange, std::int32_t partition, ByteView set) {
+    const auto replay = replays.find(partition);
+    BatchEntry next;
+    if (replay == replays.end() || !BatchIterator(set).next(next) || next.kind != EntryKind::Batch) {
+        return;
+    }
+    const std::int64_t last = replay->second.counts().lastOffset;
+    if (last < 0 || next.offset <= last || next.offset - 1 == last) {
+        return;
+    }
+    const auto requested =
+        requestedOffset(registry, exchange, *names, kOffsetsTopic, partition, options.choice, options.limits);
+    if (requested && *requested <= last + 1) {
+        return;
+    }
+    const std::size_t first = out->size();
+    const std::string why = fmt::format("records {} to {} are missing from the file", last + 1, next.offset - 1);
+    // Polls may show a departure before the next record does, so the gap must be open by then.
+    reportGap(partition, lastMs[partition], {.why = why, .isOver = false});
+    reportGap(partition, BatchHeader::read(next.bytes).baseTimestamp, {.why = why});
+    recordClocks.place(partition, std::span(*out).subspan(first));
+}
+
+void GroupSources::Builders::reportGap(std::int32_t partition, std::int64_t timeMs, const SourceBlind& gap) {
+    wholeLogs.erase(partition);
+    const auto replay = replays.find(partition);
+    if (replay == replays.end()) {
+        return;
+    }
+    afterGap.insert(partition);
+    const RecordPlace last{partition, replay->second.counts().lastOffset};
+    const std::uint32_t index = gap.isOver ? kGapEndIndex : kGapStartIndex;
+    EventList list(*out, {EventSource::Offsets, options.feed, ExchangeId::None, last, index});
+    for (const GroupState* group : replay->second.groups()) {
+        list.of(group->id, group->type);
+        list.from(last, index);
+        list.at(timeMs, lastMs[partition]);
+        list.say(gap);
+    }
+}
+
 void GroupSources::Builders::takeFetch(const Exchange& exchange) {
     const auto answeredMs = clock.answeredMs(exchange);
     // A probe's batch is out of order, and says nothing about the time of the log's end.
@@ -201,6 +252,7 @@ void GroupSources::Builders::takeFetch(const Exchange& exchange) {
         hasFetchedOffsets = true;
         recordClocks.arrived(partition, set, *answeredMs);
         if (options.isReadingFetches) {
+            noteSkippedFetches(exchange, partition, set);
             takeRecords(partition, set);
         }
     };
@@ -286,7 +338,7 @@ void GroupSources::Builders::takeRecords(std::int32_t partition, ByteView set) {
     for (BatchEntry entry; batches.next(entry);) {
         if (records.open(entry)) {
             const std::size_t firstOfBatch = out->size();
-            const std::int64_t previous = replay->second.counts().lastOffset;
+            const std::int64_t previous = afterGap.erase(partition) > 0 ? -1 : replay->second.counts().lastOffset;
             replay->second.entry(records, entry.bytes.size());
             const BatchHeader& header = records.header();
             if (entry.kind == EntryKind::Batch && followsRemovedRecords(header, previous)) {
@@ -425,22 +477,9 @@ void GroupSources::records(std::int32_t partition, ByteView set, std::vector<Gro
 
 void GroupSources::recordsMissing(std::int32_t partition, std::int64_t untilMs, std::string_view why,
                                   std::vector<GroupEvent>& events) {
-    m_builders->wholeLogs.erase(partition);
-    const auto found = m_builders->replays.find(partition);
-    if (found == m_builders->replays.end()) {
-        return;
-    }
+    m_builders->out = &events;
     const std::size_t first = events.size();
-    const std::int64_t last = found->second.counts().lastOffset;
-    constexpr std::uint32_t kBehindAll = 0xffffffff;  // the record's own events
-    EventList list(events,
-                   {EventSource::Offsets, m_builders->options.feed, ExchangeId::None, {partition, last}, kBehindAll});
-    for (const GroupState* group : found->second.groups()) {
-        list.of(group->id, group->type);
-        list.from({partition, last}, kBehindAll);
-        list.at(untilMs, m_builders->lastMs[partition]);
-        list.say(SourceBlind{std::string(why), true});
-    }
+    m_builders->reportGap(partition, untilMs, {.why = std::string(why)});
     m_builders->settle(events, first);
 }
 
