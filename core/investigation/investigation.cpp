@@ -31,9 +31,9 @@ constexpr std::chrono::milliseconds kMinAnalysisPause{200};
 constexpr int kAnalysisPauseFactor = 10;
 constexpr std::chrono::seconds kRoutineAnalysisDelay{5};
 
-std::optional<SavedConclusions> savedConclusions(const InvestigationSources& sources, Goal goal) {
+std::optional<SavedConclusions> savedConclusions(const InvestigationSources& sources, const InvestigationSetup& setup) {
     const std::shared_ptr<const SavedView>& saved = sources.files.firstSaved;
-    if (saved == nullptr || !saved->hasConclusions() || sources.isLive() || goal == Goal::Events) {
+    if (saved == nullptr || !saved->hasConclusions() || sources.isLive() || !setup.ignoredSources.empty()) {
         return std::nullopt;
     }
     return SavedConclusions(saved);
@@ -72,7 +72,7 @@ Investigation::Investigation(const SchemaRegistry& registry, InvestigationSource
     : m_registry(registry)
     , m_sources(std::move(sources))
     , m_setup(std::move(setup))
-    , m_saved(savedConclusions(m_sources, m_setup.goal))
+    , m_saved(savedConclusions(m_sources, m_setup))
     , m_reader(std::make_shared<KeptGroups>(registry, m_setup.options.limits, readerOptions()))
     , m_storeEvents(registry, {m_setup.options.groups, 0, true, m_setup.options.choice, m_setup.options.limits})
     , m_lastStored(m_sources.storeAfter)
@@ -232,7 +232,8 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
         m_saved->noteOtherSources(chunk.events);
         chunk.offsets.clear();
     }
-    if (!readsOnlyEvidence()) {
+    // A workspace saves timelines, but not the conclusions that are reported one by one.
+    if (!readsOnlyEvidence() || m_setup.goal == Goal::Events) {
         for (const LoggedProblem& problem : chunk.loggedProblems) {
             countLogged(problem);
         }
@@ -333,6 +334,9 @@ const SharedSnapshot& Investigation::finish() {
     }
     m_timelines.finish();
     countUnobserved();
+    if (m_saved && m_setup.goal == Goal::Events) {
+        publish();  // those conclusions refer to the rebuilt timelines, which the saved ones replace next
+    }
     m_next.isFinished = true;
     m_areFindingsStale = true;
     publish();
@@ -370,11 +374,13 @@ void Investigation::restore(const SavedConclusions& saved) {
     takeTimelines({saved.timelinesWith(m_next.timelinesByName()), {}});
     m_readings.addLags(saved.view().lags);
     m_next.brokersKnown = saved.view().brokersKnown;
-    std::vector<Finding> findings = saved.findingsWith(*m_next.findings);
-    std::erase_if(findings, [&period = m_setup.options.period](const Finding& one) {
-        return !period.overlaps(one.firstMs, one.episodes.empty() ? one.timeMs : one.episodes.back().toMs);
-    });
-    setFindings(std::move(findings));
+    if (m_setup.goal != Goal::Events) {
+        std::vector<Finding> findings = saved.findingsWith(*m_next.findings);
+        std::erase_if(findings, [&period = m_setup.options.period](const Finding& one) {
+            return !period.overlaps(one.firstMs, one.episodes.empty() ? one.timeMs : one.episodes.back().toMs);
+        });
+        setFindings(std::move(findings));
+    }
     m_next.groups = std::make_shared<const std::vector<GroupListing>>(saved.groupsWith(*m_next.groups));
     m_next.lastMs = std::max(m_next.lastMs, saved.view().nowMs);
     if (std::string notice = saved.notice(); !notice.empty()) {

@@ -140,23 +140,12 @@ WatchPrinting watchPrinting(const GroupsOptions& options, const std::string& for
     return {format == "json", width, !options.files.empty(), format == "markdown"};
 }
 
-// A saved workspace lacks most commit records, so its exchanges alone would give other costs than the window showed.
-void takeSavedTimelines(const CommandContext& context, WatchedGroups& watched, SourceFiles files,
-                        const InvestigationOptions& options) {
-    Investigation investigation(context.registry(), {.files = std::move(files)}, {.options = options});
-    investigation.run({});
-    watched.print(*investigation.finish());
-}
-
 int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched, SourceFiles files,
                InvestigationSetup setup) {
     setup.publish = [&watched](const SharedSnapshot& snapshot) { watched.print(*snapshot); };
-    Investigation investigation(context.registry(), {.files = files}, setup);
+    Investigation investigation(context.registry(), {.files = std::move(files)}, std::move(setup));
     investigation.run({});
     const InvestigationSnapshot& last = *investigation.finish();
-    if (options.report && files.firstSaved != nullptr && setup.ignoredSources.empty()) {
-        takeSavedTimelines(context, watched, std::move(files), setup.options);
-    }
     int status = kDone;
     if (!last.files.logs.empty() && last.timelines.empty()) {
         status = context.fail(kDataError, "the logs have no group events. bscope findings explains the errors in them");
