@@ -27,6 +27,8 @@ constexpr std::int64_t kOutstandingGapFactor = 4;
 constexpr std::size_t kMaxRolloutSteps = 5'000;
 // Members with ever new names are a loop only if they stay for less than this, unlike those of quick deployments.
 constexpr std::int64_t kMaxNamelessLifeMs = 30'000;
+// A rollback may follow a deployment at once. A third round without a pause shows that members keep being replaced.
+constexpr std::size_t kMinChurnRounds = 3;
 
 std::int64_t gapBefore(Steps steps, std::size_t at) {
     return steps[at - 1].toMs == kStillGoing ? 0 : std::max<std::int64_t>(0, steps[at].fromMs - steps[at - 1].toMs);
@@ -161,6 +163,42 @@ std::size_t replacementLength(Steps steps) {
     return hasOutstandingGap(steps.first(length)) ? 0 : length;
 }
 
+std::int64_t longestGapIn(Steps steps) {
+    std::int64_t longestMs = 0;
+    for (std::size_t at = 1; at < steps.size(); ++at) {
+        longestMs = std::max(longestMs, gapBefore(steps, at));
+    }
+    return longestMs;
+}
+
+// A run that looks like a deployment: its position, and those of its first and last steps.
+struct Round {
+    std::size_t run = 0;
+    std::size_t firstStep = 0;
+    std::size_t lastStep = 0;
+};
+
+bool followsWithoutPause(Steps steps, const Round& earlier, const Round& later) {
+    const auto longestGap = [steps](std::size_t first, std::size_t last) {
+        return longestGapIn(steps.subspan(first, last - first + 1));
+    };
+    const std::int64_t paceMs =
+        std::max(longestGap(earlier.firstStep, earlier.lastStep), longestGap(later.firstStep, later.lastStep));
+    return longestGap(earlier.lastStep, later.firstStep) <= paceMs * 3 / 2;
+}
+
+// A deployment has an end. Steady churn has none, and is reported as restarts.
+void relabelChurn(Steps steps, const std::vector<Round>& rounds, RebalanceRuns& runs) {
+    for (std::size_t first = 0, end = 0; first < rounds.size(); first = end) {
+        for (++end; end < rounds.size() && followsWithoutPause(steps, rounds[end - 1], rounds[end]);) {
+            ++end;
+        }
+        for (std::size_t at = first; at < end && end - first >= kMinChurnRounds; ++at) {
+            runs.list[rounds[at].run].kind = EventKind::Restart;
+        }
+    }
+}
+
 class RunFinder {
 public:
     explicit RunFinder(const TimelineSnapshot& timeline)
@@ -168,6 +206,7 @@ public:
 
     RebalanceRuns find() {
         RebalanceRuns runs;
+        std::vector<Round> rounds;
         for (std::size_t first = 0; first < m_steps.size();) {
             const std::size_t loopLength = lengthOfLoop(first);
             const std::size_t length = loopLength > 0 ? loopLength : lengthOfRun(first);
@@ -175,9 +214,13 @@ public:
             RebalanceRun run = runOf(steps);
             run.isLoop = loopLength > 0;
             run.kind = run.isLoop ? loopKind(run) : kindOf(run, steps);
+            if (run.kind == EventKind::Deployment) {
+                rounds.push_back({.run = runs.list.size(), .firstStep = first, .lastStep = first + length - 1});
+            }
             runs.list.push_back(std::move(run));
             first += length;
         }
+        relabelChurn(m_steps, rounds, runs);
         return runs;
     }
 

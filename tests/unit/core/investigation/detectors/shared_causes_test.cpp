@@ -166,6 +166,25 @@ TEST(SharedCause, ARolloutInTheOrderOfTheAssignorIsNoLoop) {
     EXPECT_EQ(rebalanceRuns(*timeline)->list.back().kind, EventKind::Deployment);
 }
 
+// Every member of a group of three is replaced that many times, one every 40 s.
+std::ptrdiff_t deploymentsIn(int rounds, std::int64_t pauseMs) {
+    Fleet fleet(3, 12);
+    for (int number = 0; number < 3 * rounds; ++number) {
+        fleet.depart(fmt::format("pod-{:02}", number));
+        fleet.wait(20'000);
+        fleet.join(fmt::format("pod-{:02}", number + 3));
+        fleet.wait(20'000 + (number % 3 == 2 ? pauseMs : 0));
+    }
+    const auto runs = rebalanceRuns(*fleet.timeline());
+    return std::ranges::count(runs->list, EventKind::Deployment, &RebalanceRun::kind);
+}
+
+TEST(SharedCause, SteadyChurnIsNoDeployment) {
+    EXPECT_EQ(deploymentsIn(5, 0), 0);
+    EXPECT_EQ(deploymentsIn(2, 0), 2) << "a deployment and its rollback";
+    EXPECT_EQ(deploymentsIn(5, 40'000), 5);
+}
+
 TEST(SharedCause, OneClientThatAlwaysGetsTheSamePartitionIsItselfTheCause) {
     Fleet fleet(6, 6);
     for (int crash = 0; crash < 12; ++crash) {
