@@ -6,19 +6,33 @@
 #include <QPushButton>
 
 namespace brokerscope {
+namespace {
+
+// The members' own requests show more than the coordinator's records do.
+bool wasSeenThroughProxy(const TimelineSnapshot& timeline) {
+    const auto isOfRequest = [](const auto& item) { return item.evidence.source == EventSource::Exchange; };
+    const auto hasInterval = [&](const MemberLane& member) {
+        return std::ranges::any_of(member.intervals, isOfRequest);
+    };
+    const auto hasTrigger = [&](const Rebalance& one) { return std::ranges::any_of(one.triggers, isOfRequest); };
+    return std::ranges::any_of(timeline.lanes.members, hasInterval) ||
+           std::ranges::any_of(timeline.rebalances, hasTrigger);
+}
+
+}  // namespace
 
 std::uint64_t countIrreplaceableRebalances(const InvestigationSnapshot& snapshot, const HistoryRisk& risk) {
     // What a new watch reads by default. Older records may be compacted away.
     constexpr std::chrono::milliseconds kRebuiltHistory = std::chrono::hours(1);
-    const bool isInRecords = snapshot.cluster.commitsSinceMs >= 0 && !risk.hasProxyTraffic;
-    const auto isIrreplaceable = [&](const Rebalance& rebalance) {
-        const std::int64_t timeMs = rebalance.span.fromMs;
-        const bool isRebuilt =
-            timeMs < risk.watchedSinceMs || (isInRecords && risk.nowMs - timeMs < kRebuiltHistory.count());
-        return timeMs > risk.savedUntilMs && (risk.isClusterGone || !isRebuilt);
-    };
     std::uint64_t count = 0;
     for (const SharedTimeline& timeline : snapshot.timelines) {
+        const bool isInRecords = snapshot.cluster.commitsSinceMs >= 0 && !wasSeenThroughProxy(*timeline);
+        const auto isIrreplaceable = [&](const Rebalance& rebalance) {
+            const std::int64_t timeMs = rebalance.span.fromMs;
+            const bool isRebuilt =
+                timeMs < risk.watchedSinceMs || (isInRecords && risk.nowMs - timeMs < kRebuiltHistory.count());
+            return timeMs > risk.savedUntilMs && (risk.isClusterGone || !isRebuilt);
+        };
         count += static_cast<std::uint64_t>(std::ranges::count_if(timeline->rebalances, isIrreplaceable));
     }
     return count;
@@ -28,11 +42,9 @@ HistoryGuard::HistoryGuard(PageContext& context) : MessageBar(&context.window), 
     context.session.setDiscardGuard(std::bind_front(&HistoryGuard::holdBack, this));
     connect(this, &MessageBar::cleared, this, [this] { m_retry = {}; });
     connect(&context.session, &ClusterSession::connecting, this, &MessageBar::clear);
-    connect(&context.session, &ClusterSession::proxyStarted, this, [this] { m_risk.hasProxyTraffic = true; });
-    connect(&context.session, &ClusterSession::replaced, this, [this] { m_risk.hasProxyTraffic = false; });
     connect(&context.workspace, &Workspace::feedReplaced, this, [this](SourceId id) {
         if (id == SourceId::Live) {
-            m_risk = {.watchedSinceMs = nowMs(), .hasProxyTraffic = m_risk.hasProxyTraffic};
+            m_risk = {.watchedSinceMs = nowMs()};
         }
     });
 }

@@ -12,7 +12,6 @@ struct HistoryRisk {
     std::int64_t watchedSinceMs = 0;
     std::int64_t savedUntilMs = 0;  // or knowingly discarded
     bool isClusterGone = false;
-    bool hasProxyTraffic = false;
 };
 
 // The unsaved rebalances that a new watch would not read back from __consumer_offsets.

@@ -184,9 +184,17 @@ TEST(IrreplaceableRebalances, AreThoseThatTheRecordsDoNotSupply) {
     snapshot.cluster.commitsSinceMs = 0;
     EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20}), 0U);
     EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 4'000'000}), 1U);
-    EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20, .hasProxyTraffic = true}), 1U);
     EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20, .isClusterGone = true}), 1U);
     EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20, .savedUntilMs = 15, .isClusterGone = true}), 0U);
+}
+
+TEST(IrreplaceableRebalances, IncludeOnlyTheGroupsThatUsedTheProxy) {
+    InvestigationSnapshot snapshot = snapshotWithRebalanceAt(10);
+    snapshot.cluster.commitsSinceMs = 0;
+    auto proxied = std::make_shared<TimelineSnapshot>(*snapshot.timelines[0]);
+    proxied->rebalances.change(0).triggers.emplace_back().evidence.source = EventSource::Exchange;
+    snapshot.timelines.push_back(proxied);
+    EXPECT_EQ(countIrreplaceableRebalances(snapshot, {.nowMs = 20}), 1U);
 }
 
 TEST(RestoredWindow, FitsASmallerScreen) {
