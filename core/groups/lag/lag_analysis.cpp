@@ -140,8 +140,12 @@ void LagAnalysis::addEvents(std::span<const GroupEvent> events, std::optional<st
         if (MemberTimeouts::isStatedBy(event) && m_timeouts.size() < TimelineSet::kMost) {
             m_timeouts[event.group].take(event);
         }
-        if (endsLostRecords(event)) {
+        if (const auto group = endsLostRecords(event) ? m_groups.find(event.group) : m_groups.end();
+            group != m_groups.end()) {
+            RecordedCommits& commits = group->second.commits;
+            const bool hasCommitted = commits.followsGap || commits.firstMs >= 0;
             dropCommits(event.group);  // the gap would look like a pause
+            commits.followsGap = hasCommitted;
         }
         const std::int64_t writtenMs = saturatedDifference(event.timeMs, event.clockBehindMs);
         if (event.evidence.source != EventSource::Offsets || !isPlausibleTime(writtenMs)) {

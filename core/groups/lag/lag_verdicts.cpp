@@ -516,7 +516,7 @@ private:
             return;
         }
         // Without the records, the usual pauses of a job are not known.
-        const bool hasRun = commits.lastMs - commits.firstMs >= kMinRunMs || commits.isCompacted;
+        const bool hasRun = commits.lastMs - commits.firstMs >= kMinRunMs || commits.isCompacted || commits.followsGap;
         const bool mayHaveStopped =
             hasRun && silentMs >= kMinSilentOwnerMs && !m_offsets.group.starts_with(kConsoleGroupPrefix);
         const bool hasWaited = one.measured.waitedMs >= kMinSilentOwnerMs;

@@ -73,6 +73,7 @@ struct RecordedCommits {
     std::int64_t maxAheadMs = INT64_MAX;   // our clock, of that one: a record is seen after it is written
     std::int32_t partition = -1;           // of __consumer_offsets
     bool isCompacted = false;
+    bool followsGap = false;  // it had committed before records that are missing
 };
 
 struct GroupHistory {

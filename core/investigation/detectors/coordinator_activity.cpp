@@ -141,7 +141,9 @@ void CoordinatorActivity::observeRecord(const GroupEvent& event) {
     partition.lastMs = event.timeMs;
     partition.answeredMs = event.timeMs;
     partition.unansweredMs = 0;
-    partition.hasMoved = partition.hasMoved || hasNewLeader;
+    // It may also have moved in a gap of the records.
+    partition.hasMoved =
+        partition.hasMoved || (partition.leaderEpoch >= 0 && event.leaderEpoch > partition.leaderEpoch);
     partition.leaderEpoch = event.leaderEpoch;
     partition.last = event.evidence;
     partition.isLastCommit = isCommit;
