@@ -3,6 +3,7 @@
 #include "core/base/bytes.h"
 #include "core/groups/events/undated_time.h"
 #include "core/groups/folding/trigger_finder.h"
+#include "core/groups/timeline/member_pauses.h"
 
 #include <algorithm>
 #include <array>
@@ -20,7 +21,6 @@ constexpr std::int64_t kMuchLonger = 3;
 constexpr std::int64_t kMinSessionSilenceMs = 4'000;
 constexpr std::int64_t kDefaultMaxSessionMs = 60'000;  // group.consumer.max.session.timeout.ms
 constexpr std::int64_t kDefaultAutoCommitMs = 5'000;
-constexpr std::int64_t kRejoinMs = 3'500;  // classic members learn of a rebalance at their next heartbeat
 constexpr std::int64_t kJitterMs = 1'000;
 
 // Share consumers and Connect workers have none.
@@ -96,7 +96,7 @@ public:
             m_state.isBlindWithin(m_member.aliveMs, m_member.aliveMs + m_maxMs)) {
             return {};
         }
-        m_minMs = isGenerationOnly ? m_maxMs - std::min(kRejoinMs, m_maxMs / 3) : m_minMs;
+        m_minMs = isGenerationOnly ? m_maxMs - std::min(kRebalanceNoticeMs, m_maxMs / 3) : m_minMs;
         // It may have left just before its next commit.
         if (m_minMs <= m_gapMs * 3 / 2) {
             return {};

@@ -5,6 +5,7 @@
 #include "core/groups/folding/log_folding.h"
 #include "core/groups/folding/rebalance_ends.h"
 #include "core/groups/timeline/departures.h"
+#include "core/groups/timeline/member_pauses.h"
 
 #include <algorithm>
 #include <array>
@@ -243,6 +244,18 @@ std::int64_t MemberPresence::lastThereMs(const GroupEvent& event) const {
     return isGeneration ? m_state.group.lookedMs : event.timeMs;
 }
 
+// If the others committed until the new generation, the records date the departure better than an old poll does.
+TriggerFinder::Guess MemberPresence::inferCause(const GroupEvent& event, const MemberCell& cell) const {
+    const std::int64_t listedMs = lastThereMs(event);
+    TriggerFinder::Guess cause = m_triggers.whyGone(cell, listedMs, event.timeMs);
+    const std::int64_t noticedMs = event.timeMs - kRebalanceNoticeMs;
+    const bool isPollOld = event.evidence.source == EventSource::Offsets && listedMs < noticedMs;
+    if (cause.reason == GroupReason::Unknown && isPollOld && m_state.group.pending.lastCommitMs >= noticedMs) {
+        cause = m_triggers.whyGone(cell, -1, event.timeMs);
+    }
+    return cause;
+}
+
 void MemberPresence::depart(const GroupEvent& event, MemberIndex index, const MemberGone& gone, Certainty ofMoment) {
     MemberCell& cell = m_state.touch(index);
     TriggerFinder::Guess why{gone.reason, gone.words};
@@ -258,7 +271,7 @@ void MemberPresence::depart(const GroupEvent& event, MemberIndex index, const Me
         if (cell.goneWhy == GroupReason::Fenced) {
             why.reason = GroupReason::Fenced;
         } else if (why.words.empty() || event.evidence.source == EventSource::Exchange) {
-            why = m_triggers.whyGone(cell, lastThereMs(event), event.timeMs);
+            why = inferCause(event, cell);
             why.words = why.words.empty() ? gone.words : why.words;
         }
         certainty = why.reason == GroupReason::Unknown ? Certainty::Observed : Certainty::Inferred;
@@ -374,6 +387,14 @@ bool MemberPresence::isFirstLook(const GroupEvent& event) const {
     });
 }
 
+// The record of a classic group lists all members. One that it lacks has joined for the rebalance that follows it.
+bool MemberPresence::isFormingAfterRecord() const {
+    const GroupCell& group = m_state.group;
+    constexpr auto kRecords = static_cast<std::size_t>(EventSource::Offsets);
+    return m_state.isClassic() && isClassicRebalancing(group.now.state) && group.firstSaid[kRecords] >= 0 &&
+           !m_state.mayLackRecordsSince(group.firstSaid[kRecords]);
+}
+
 // It was in the group before anybody looked: whatever the source, who is seen at the first look does not join now.
 bool MemberPresence::isLoaded(const GroupEvent& event) const {
     const EventSource source = event.evidence.source;
@@ -388,7 +409,7 @@ bool MemberPresence::isLoaded(const GroupEvent& event) const {
         return step == nullptr || !step->isNew;
     }
     if (source == EventSource::Describe) {
-        return event.earliestMs >= event.timeMs;
+        return event.earliestMs >= event.timeMs && !isFormingAfterRecord();
     }
     // The first members of a classic group are those of its first generation; others tell it by their own records.
     return isFirstLook(event) && (!m_state.isClassic() || m_state.group.now.epoch > kFirstGeneration);

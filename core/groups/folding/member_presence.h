@@ -33,6 +33,8 @@ private:
     bool isFirstLook(const GroupEvent& event) const;
     MemberIndex lane(const std::string& memberId);
     std::int64_t lastThereMs(const GroupEvent& event) const;
+    TriggerFinder::Guess inferCause(const GroupEvent& event, const MemberCell& cell) const;
+    bool isFormingAfterRecord() const;
     void departUnseen(const GroupEvent& event, const MemberGone& gone);
 
     TimelineState& m_state;

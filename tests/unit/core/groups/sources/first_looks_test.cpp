@@ -103,11 +103,24 @@ TEST(FirstLooks, AListOfAGroupThatForms) {
     EXPECT_EQ(first.span.fromMs, 1'020);
     EXPECT_EQ(first.span.toMs, 1'300);
     EXPECT_EQ(first.epochAfter, 1);
-    // A was there at the look, and joined all the same: the generation is the first.
+    // A was there at the look, and joined all the same: the earlier record lacks it.
     ASSERT_EQ(first.triggers.size(), 2u) << dump(timeline);
-    EXPECT_EQ(first.triggers[0].words, "A joined: member of the first generation");
-    EXPECT_EQ(first.triggers[0].certainty, Certainty::Inferred);
+    EXPECT_EQ(first.triggers[0].words, "A joined");
     EXPECT_EQ(first.triggers[1].words, "B joined");
+}
+
+// The second member of a new group comes just before the first poll, and is in no record until generation 2.
+TEST(FirstLooks, AMemberThatTheLastRecordLacksHasJoined) {
+    GroupStory log(GroupType::Classic);
+    log.at(1'000).group("Stable", 1).member(with("A", 1)).roster({"A"});
+    GroupStory polled(GroupType::Classic, EventSource::Describe);
+    polled.at(2'000).since(2'000).group("PreparingRebalance", -1);
+    polled.member(with("A", -1)).member(with("B", -1)).roster({"A", "B"});
+    log.at(4'000).since(3'990).group("Stable", 2).member(with("A", 2)).member(with("B", 2)).roster({"A", "B"});
+    std::vector<GroupEvent> events = log.events();
+    events.insert(events.end(), polled.events().begin(), polled.events().end());
+    EXPECT_EQ(arrivals(events), (Ids{"A", "B"}));
+    EXPECT_EQ(timelineOf(events).rebalances().back().triggers.at(0).words, "B joined");
 }
 
 TEST(FirstLooks, WhoIsInTheFirstGenerationJoinedForIt) {

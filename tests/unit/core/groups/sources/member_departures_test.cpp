@@ -101,6 +101,27 @@ TEST(MemberDepartures, CommitsAreSignsOfLife) {
     EXPECT_EQ(departureOf(story(6'000), certainty).member.reason, GroupReason::Unknown);
 }
 
+// B stops committing at 17 s, and its session ends 10 s later. The only poll is at `pollMs`.
+GroupReason reasonWithOnePollAt(std::int64_t pollMs) {
+    GroupStory records(GroupType::Classic, EventSource::Offsets, 1);
+    for (std::int64_t ms = 13'000; ms <= 27'000; ms += 1'000) {
+        records.at(ms).say(OffsetsCommitted{{}, ms <= 17'000 ? orders({0, 3}) : orders({0}), false, 0});
+    }
+    GroupStory polls(GroupType::Classic, EventSource::Describe);
+    polls.at(pollMs).since(pollMs).roster({"A", "B"});
+    std::vector<GroupEvent> events = withoutB(27'500);
+    events.insert(events.end(), records.events().begin(), records.events().end());
+    events.insert(events.end(), polls.events().begin(), polls.events().end());
+    Certainty certainty = Certainty::Observed;
+    return departureOf(events, certainty).member.reason;
+}
+
+TEST(MemberDepartures, ARarePollHidesNoTimeoutThatTheRecordsShow) {
+    for (const std::int64_t pollMs : {14'500, 17'500, 20'500, 26'500}) {
+        EXPECT_EQ(reasonWithOnePollAt(pollMs), GroupReason::SessionTimeout) << pollMs;
+    }
+}
+
 GroupSessions consumerSession(std::int32_t timeoutMs, std::int32_t heartbeatMs) {
     GroupSessions sessions;
     sessions.consumer = {timeoutMs, heartbeatMs};
