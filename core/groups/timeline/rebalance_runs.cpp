@@ -27,8 +27,8 @@ constexpr std::int64_t kOutstandingGapFactor = 4;
 constexpr std::size_t kMaxRolloutSteps = 5'000;
 // Members with ever new names are a loop only if they stay for less than this, unlike those of quick deployments.
 constexpr std::int64_t kMaxNamelessLifeMs = 30'000;
-// A rollback may follow a deployment at once. A third round without a pause shows that members keep being replaced.
-constexpr std::size_t kMinChurnRounds = 3;
+// A deployment, its fix and a rollback may follow each other at once. More rounds than that are churn.
+constexpr std::size_t kMinChurnRounds = 4;
 
 std::int64_t gapBefore(Steps steps, std::size_t at) {
     return steps[at - 1].toMs == kStillGoing ? 0 : std::max<std::int64_t>(0, steps[at].fromMs - steps[at - 1].toMs);

@@ -181,7 +181,7 @@ std::ptrdiff_t deploymentsIn(int rounds, std::int64_t pauseMs) {
 
 TEST(SharedCause, SteadyChurnIsNoDeployment) {
     EXPECT_EQ(deploymentsIn(5, 0), 0);
-    EXPECT_EQ(deploymentsIn(2, 0), 2) << "a deployment and its rollback";
+    EXPECT_EQ(deploymentsIn(3, 0), 3) << "a deployment, its fix and a rollback";
     EXPECT_EQ(deploymentsIn(5, 40'000), 5);
 }
 
