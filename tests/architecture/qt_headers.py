@@ -11,7 +11,7 @@ NETWORK = {"QTcpSocket", "QTcpServer", "QAbstractSocket", "QHostAddress", "QHost
            "QNetworkInterface", "QSslConfiguration", "QSslKey", "QLocalSocket", "QNetworkAccessManager", "QNetworkReply"}
 CORE = {"QObject", "QString", "QStringDecoder", "QStringList", "QStringLiteral", "QByteArray", "QByteArrayView", "QVariant", "QVariantHash", "QVector", "QList", "QHash", "QCache", "QMap", "QSet",
         "QTimer", "QThread", "QThreadPool", "QRunnable", "QMutex", "QFuture", "QPromise", "QFutureWatcher", "QPointer",
-        "QElapsedTimer", "QDateTime", "QTimeZone", "QLocale", "QUrl", "QFile", "QFileInfo", "QDir", "QSettings",
+        "QElapsedTimer", "QDateTime", "QTimeZone", "QLocale", "QUrl", "QFile", "QFileInfo", "QDir", "QSettings", "QOperatingSystemVersion",
         "QCoreApplication", "QAbstractItemModel", "QAbstractListModel", "QAbstractTableModel", "QSortFilterProxyModel",
         "QItemSelection", "QItemSelectionModel", "QModelIndex", "QPersistentModelIndex", "QIODevice", "QMetaObject",
         "QMetaType", "QEvent", "QEventLoop", "QRect", "QRectF", "QPoint", "QPointF", "QSize", "QSizeF", "QMargins",

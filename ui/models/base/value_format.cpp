@@ -8,6 +8,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QLocale>
+#include <QOperatingSystemVersion>
 #include <algorithm>
 #include <cmath>
 
@@ -64,7 +65,10 @@ QString realText(double value) {
 }
 
 QString zoneText(const QDateTime& time) {
-    if (QString name = time.timeZoneAbbreviation(); name.size() <= kMaxZoneLetters) {
+    // With mingw's C runtime, Qt may get the placeholder "PST" as the name of any local zone.
+    const bool hasReliableName =
+        time.timeSpec() != Qt::LocalTime || QOperatingSystemVersion::currentType() != QOperatingSystemVersion::Windows;
+    if (QString name = time.timeZoneAbbreviation(); hasReliableName && name.size() <= kMaxZoneLetters) {
         return name;
     }
     const int seconds = time.offsetFromUtc();
