@@ -145,7 +145,8 @@ bool isRanking(const NodeRef& left, const NodeRef& right) {
 
 void pairElements(const NodeRef& left, const NodeRef& right, const KeyText& keyText, const TakePair& take) {
     const Partners partners = partnersByKey(elementKeys(left, keyText, false), elementKeys(right, keyText, true));
-    if (std::ranges::none_of(partners, &std::optional<std::size_t>::has_value) || isRanking(left, right)) {
+    const auto isPaired = [](const std::optional<std::size_t>& partner) { return partner.has_value(); };
+    if (std::ranges::none_of(partners, isPaired) || isRanking(left, right)) {
         takeInOrder(left, right, take);
         return;
     }
