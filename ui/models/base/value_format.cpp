@@ -65,7 +65,7 @@ QString realText(double value) {
 }
 
 QString zoneText(const QDateTime& time) {
-    // With mingw's C runtime, Qt may get the placeholder "PST" as the name of any local zone.
+    // Qt that is built with mingw's C runtime reports "PST" as the name of every local zone.
     const bool hasReliableName =
         time.timeSpec() != Qt::LocalTime || QOperatingSystemVersion::currentType() != QOperatingSystemVersion::Windows;
     if (QString name = time.timeZoneAbbreviation(); hasReliableName && name.size() <= kMaxZoneLetters) {
