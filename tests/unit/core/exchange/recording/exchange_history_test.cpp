@@ -134,7 +134,7 @@ TEST_F(History, MasksSecretsUnlessToldOtherwise) {
         EXPECT_TRUE(history->load(*id)->isRequestMasked);
     }
     EXPECT_THAT(bytes(), ::testing::Not(HasSubstr("secret")));
-    open({}, true)->add(exchange).value();
+    ASSERT_TRUE(open({}, true)->add(exchange));
     EXPECT_THAT(bytes(), HasSubstr("secret"));
 }
 
