@@ -387,11 +387,14 @@ bool MemberPresence::isFirstLook(const GroupEvent& event) const {
     });
 }
 
-// The record of a classic group lists all members. One that it lacks has joined for the rebalance that follows it.
+// The record of a classic group lists all members. One that it lacks has joined for the rebalance that follows it,
+// unless the records may have ended generations ago, as those of a file do.
 bool MemberPresence::isFormingAfterRecord() const {
-    const GroupCell& group = m_state.group;
     constexpr auto kRecords = static_cast<std::size_t>(EventSource::Offsets);
+    constexpr std::int64_t kMaxRecordAgeMs = 60'000;
+    const GroupCell& group = m_state.group;
     return m_state.isClassic() && isClassicRebalancing(group.now.state) && group.firstSaid[kRecords] >= 0 &&
+           m_state.momentMs - group.lastSaid[kRecords] <= kMaxRecordAgeMs &&
            !m_state.mayLackRecordsSince(group.firstSaid[kRecords]);
 }
 

@@ -123,6 +123,19 @@ TEST(FirstLooks, AMemberThatTheLastRecordLacksHasJoined) {
     EXPECT_EQ(timelineOf(events).rebalances().back().triggers.at(0).words, "B joined");
 }
 
+// The records are those of a file from the day before.
+TEST(FirstLooks, AMemberThatAnOldRecordLacksMayHaveJoinedLongAgo) {
+    constexpr std::int64_t kNextDayMs = 86'400'000;
+    GroupStory log(GroupType::Classic);
+    log.at(1'000).group("Stable", 1).member(with("A", 1)).roster({"A"});
+    GroupStory polled(GroupType::Classic, EventSource::Describe);
+    polled.at(kNextDayMs).since(kNextDayMs).group("PreparingRebalance", -1);
+    polled.member(with("A", -1)).member(with("B", -1)).roster({"A", "B"});
+    std::vector<GroupEvent> events = log.events();
+    events.insert(events.end(), polled.events().begin(), polled.events().end());
+    EXPECT_EQ(arrivals(events), Ids{"A"});
+}
+
 TEST(FirstLooks, WhoIsInTheFirstGenerationJoinedForIt) {
     const auto story = [](std::int32_t generation) {
         GroupStory polled(GroupType::Classic, EventSource::Describe);
