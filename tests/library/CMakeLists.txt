@@ -6,12 +6,14 @@ get_filename_component(preset ${PROJECT_BINARY_DIR} NAME)
 set(environment BSCOPE=$<TARGET_FILE:bscope> BUILD_DIR=${PROJECT_BINARY_DIR} CMAKE=${CMAKE_COMMAND} CC=${CMAKE_C_COMPILER}
   CXX=${CMAKE_CXX_COMPILER} PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support:${PROJECT_SOURCE_DIR}/tests/faults)
 
-foreach(suite Installed SubProject InstalledInFull SubProjectBuild)
+foreach(suite Installed InstalledHeaders SubProject InstalledInFull SubProjectBuild)
   add_test(NAME ${preset}/library:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/library_test.py ${suite})
   set_tests_properties(${preset}/library:${suite} PROPERTIES TIMEOUT 1800 ENVIRONMENT "${environment}")
 endforeach()
 if(TARGET brokerscope)
   # They install this build.
-  set_tests_properties(${preset}/library:Installed ${preset}/library:InstalledInFull PROPERTIES REQUIRED_FILES $<TARGET_FILE:brokerscope>)
+  set_tests_properties(${preset}/library:Installed ${preset}/library:InstalledHeaders ${preset}/library:InstalledInFull
+                       PROPERTIES REQUIRED_FILES $<TARGET_FILE:brokerscope>)
 endif()
+set_tests_properties(${preset}/library:InstalledHeaders PROPERTIES LABELS lint)
 set_tests_properties(${preset}/library:InstalledInFull ${preset}/library:SubProjectBuild PROPERTIES LABELS full)

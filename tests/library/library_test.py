@@ -147,12 +147,6 @@ class Installed(UsersProject):
             for folder in (PROJECT, BUILD, self.folder):
                 self.assertNotIn(f"{folder}/", path.read_text(), path)
 
-    def check_syntax(self, text):
-        source = self.folder / "contract.cpp"
-        source.write_text(text)
-        command = compile_commands(self.build)[EXAMPLES / "send_request.cpp"]
-        run(*command[: command.index("-o")], "-fsyntax-only", source)
-
     def test_it_has_only_the_documented_headers_and_what_they_include(self):
         root = self.prefix / "include/brokerscope"
         wanted, pending = set(), set(HEADERS)
@@ -161,6 +155,31 @@ class Installed(UsersProject):
             wanted.add(header)
             pending |= set(re.findall(r'^#include "(.+)"', (root / header).read_text(), re.MULTILINE)) - wanted
         self.assertEqual({path.relative_to(root).as_posix() for path in root.rglob("*.*")}, wanted)
+
+    def test_a_default_install_has_no_library(self):
+        run(CMAKE, "--install", BUILD, "--prefix", self.folder / "default")
+        self.assertEqual(sorted(path.name for path in (self.folder / "default").iterdir()), ["bin", "share"])
+
+    def test_the_manual_has_the_examples(self):
+        sources = [path.read_text() for path in EXAMPLES.glob("*.cpp")]
+        shown = re.findall(r"```cpp\n(.*?)```", MANUAL, re.DOTALL)
+        self.assertCountEqual(shown, sources)
+        self.assertLessEqual(max(source.count("\n") for source in sources), MAX_EXAMPLE_LINES)
+
+
+class ConfiguredExamples(UsersProject):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        configure(EXAMPLES, cls.build, f"-DCMAKE_PREFIX_PATH={install(cls.folder)}")
+
+
+class InstalledHeaders(ConfiguredExamples):
+    def check_syntax(self, text):
+        source = self.folder / "contract.cpp"
+        source.write_text(text)
+        command = compile_commands(self.build)[EXAMPLES / "send_request.cpp"]
+        run(*command[: command.index("-o")], "-fsyntax-only", source)
 
     def test_each_documented_header_compiles_alone(self):
         self.assertGreaterEqual(len(HEADERS), RELEASED_HEADER_COUNT)
@@ -174,24 +193,8 @@ class Installed(UsersProject):
         includes = "".join(f'#include "{header}"\n' for header in HEADERS)
         self.check_syntax("#include <QObject>\n" + includes + "".join(f"using brokerscope::{name};\n" for name in names))
 
-    def test_a_default_install_has_no_library(self):
-        run(CMAKE, "--install", BUILD, "--prefix", self.folder / "default")
-        self.assertEqual(sorted(path.name for path in (self.folder / "default").iterdir()), ["bin", "share"])
 
-    def test_the_manual_has_the_examples(self):
-        sources = [path.read_text() for path in EXAMPLES.glob("*.cpp")]
-        shown = re.findall(r"```cpp\n(.*?)```", MANUAL, re.DOTALL)
-        self.assertCountEqual(shown, sources)
-        self.assertLessEqual(max(source.count("\n") for source in sources), MAX_EXAMPLE_LINES)
-
-
-class InstalledInFull(UsersProject):
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        cls.prefix = install(cls.folder)
-        configure(EXAMPLES, cls.build, f"-DCMAKE_PREFIX_PATH={cls.prefix}")
-
+class InstalledInFull(ConfiguredExamples):
     def test_the_default_linker_links_the_examples(self):
         run(CMAKE, "--build", self.build, "--parallel", 1)
         self.assert_decodes_frame(self.build / "decode_frame")
