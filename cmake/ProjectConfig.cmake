@@ -64,6 +64,8 @@ else()
   else()
     # So that a precompiled header is the same whenever it is made.
     target_compile_options(brokerscope_config INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
+    # libstdc++ asks for unrolled loops, and clang warns where instrumented code prevents that.
+    target_compile_options(brokerscope_config INTERFACE -Wno-pass-failed)
   endif()
 endif()
 if(WIN32)
