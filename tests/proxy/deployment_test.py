@@ -9,6 +9,7 @@ the members' own group requests, as a proxy saw them.
 import json
 import lzma
 import unittest
+from collections import namedtuple
 from datetime import datetime
 from functools import cache
 from pathlib import Path
@@ -18,6 +19,8 @@ from bscope import bscope, objects
 DEPLOYED = ["j2.eager", "j2.coop", "j2.new", "p2.eager", "p2.coop", "p2.new"]
 ON_THE_WIRE = ["j2.eager", "j2.new", "p2.eager", "p2.coop"]
 COMMIT_INTERVAL_S = 5
+
+Pause = namedtuple("Pause", "partition cause end length")
 
 
 def path_of(name):
@@ -40,25 +43,27 @@ def seconds(time):
 
 @cache
 def true_pauses(group):
-    """The end and the length of each period in which no running consumer had a partition."""
+    """Each period in which no running consumer had a partition."""
     with lzma.open(path_of("callbacks"), "rt") as lines:
         callbacks = sorted((json.loads(line) for line in lines), key=lambda callback: callback["t"])
     owners, freed, pauses = {}, {}, []
     for callback in (one for one in callbacks if one["g"] == group):
         if callback["e"] == "assign":
-            pauses += [(callback["t"], callback["t"] - freed.pop(partition)) for partition in callback["p"] if partition in freed]
+            for partition in (one for one in callback["p"] if one in freed):
+                start = freed.pop(partition)
+                pauses.append(Pause(partition, start["e"], callback["t"], callback["t"] - start["t"]))
             owners.update(dict.fromkeys(callback["p"], callback["c"]))
         elif callback["e"] in ("revoke", "lost", "SIGKILL", "closed"):
             lost = callback["p"] if callback["e"] in ("revoke", "lost") else list(owners)
             for partition in (one for one in lost if owners.get(one) == callback["c"]):
                 del owners[partition]
-                freed[partition] = callback["t"]
+                freed[partition] = callback
     return pauses
 
 
 class DeploymentCosts(unittest.TestCase):
     def check_figures(self, group, event):
-        lengths = [length for end, length in true_pauses(group) if seconds(event["from"]) < end <= seconds(event["to"]) + 1]
+        lengths = [pause.length for pause in true_pauses(group) if seconds(event["from"]) < pause.end <= seconds(event["to"]) + 1]
         death_s = COMMIT_INTERVAL_S if "timed out" in event["message"] or "restarted" in event["message"] else 0
         figures = (("longestPauseMs", 1000, max(lengths), death_s), ("partitionSeconds", 1, sum(lengths), 0))
         for key, unit, truth, slack in figures:
@@ -104,7 +109,15 @@ class DeploymentCosts(unittest.TestCase):
         warnings = [one for one in findings if one["severity"] != "note"]
         self.assertEqual(sorted(one["subject"]["group"] for one in warnings), sorted([*DEPLOYED, "p2.out"]))
         message = next(one["message"] for one in warnings if one["subject"]["group"] == "p2.coop")
-        self.assertRegex(message, r"^6 members timed out in a deployment, leaving 45 partitions unread .*: (coop-\S+ ?){6}")
+        self.assertRegex(message, r"^6 members timed out in a deployment, leaving \d+ partitions unread .*: (coop-\S+ ?){6}")
+
+    def test_a_warning_counts_only_the_partitions_of_the_members_that_timed_out(self):
+        # Some eager members were killed after they had revoked their partitions, so their callbacks name too few.
+        for group in (one for one in DEPLOYED if "eager" not in one):
+            findings = objects(bscope("findings", path_of("watch"), "--group", group, "--format", "json"))
+            (message,) = (one["message"] for one in findings if one["severity"] != "note")
+            orphaned = {pause.partition for pause in true_pauses(group) if pause.cause == "SIGKILL"}
+            self.assertIn(f"leaving {len(orphaned)} partitions unread", message, group)
 
     def test_waiting_for_dead_members_does_not_hide_the_next_timeouts(self):
         # One broker. 16 eager Java consumers were killed four at a time, and each was replaced at once.

@@ -196,12 +196,11 @@ UnreadCost rebalanceCost(const TimelineSnapshot& timeline, std::size_t position)
     return sum.cost();
 }
 
-UnreadCost departureCost(const TimelineSnapshot& timeline, const GroupIncident& departure) {
+void addDeparture(UnreadSum& sum, const TimelineSnapshot& timeline, const GroupIncident& departure) {
     const auto unread = unreadPartitions(timeline);
     const auto runs = rebalanceRuns(timeline);
     const std::size_t run = runs->positionAt(departure.timeMs);
     const std::int64_t untilMs = run < runs->list.size() ? runs->list[run].toMs : kStillGoing;
-    UnreadSum sum;
     for (const UnreadPeriod& period : unread->endingIn(departure.timeMs - 1, untilMs)) {
         if (period.member == departure.member && period.fromMs <= departure.timeMs && period.toMs != kStillGoing) {
             sum.add(period, 0, timeline.lastMs);
@@ -213,7 +212,6 @@ UnreadCost departureCost(const TimelineSnapshot& timeline, const GroupIncident& 
             sum.markIncomplete();
         }
     }
-    return sum.cost();
 }
 
 const UnreadPeriod* unreadPeriodAt(const UnreadPartitions& unread, PartitionIndex partition, std::int64_t timeMs) {

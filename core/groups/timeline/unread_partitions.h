@@ -58,8 +58,8 @@ std::shared_ptr<const UnreadPartitions> unreadPartitions(const TimelineSnapshot&
 
 // Of the whole periods that the rebalance at that position ended. One that is in progress has them until now.
 UnreadCost rebalanceCost(const TimelineSnapshot& timeline, std::size_t position);
-// Of the whole periods of the partitions that a member had when it departed.
-UnreadCost departureCost(const TimelineSnapshot& timeline, const GroupIncident& departure);
+// Adds the whole periods of the partitions that a member had when it departed.
+void addDeparture(UnreadSum& sum, const TimelineSnapshot& timeline, const GroupIncident& departure);
 // The period of that partition which includes the time, or ends at it. Null: it was read then.
 const UnreadPeriod* unreadPeriodAt(const UnreadPartitions& unread, PartitionIndex partition, std::int64_t timeMs);
 

@@ -57,7 +57,9 @@ std::string failuresText(const TimelineSnapshot& timeline, std::size_t position,
     const RebalanceRun& run = rebalanceRuns(timeline)->list[position];
     std::set<std::string> names;
     std::size_t pollTimeouts = 0;
+    UnreadSum unread;
     for (const MemberFailure& failure : failures) {
+        addDeparture(unread, timeline, *failure.departure);
         names.insert(shortMemberName(timeline.lanes, failure.departure->member));
         pollTimeouts += failure.departure->reason == GroupReason::PollTimeout ? 1 : 0;
     }
@@ -66,7 +68,7 @@ std::string failuresText(const TimelineSnapshot& timeline, std::size_t position,
     std::string text = fmt::format("{} members {}", failures.size(), verb);
     text += run.kind == EventKind::Deployment ? " in a deployment" : "";
     text += run.kind == EventKind::Outage ? ", which stopped the group" : "";
-    if (const UnreadCost cost = runCost(timeline, position); cost.longestMs.isKnown() && cost.longestMs.value > 0) {
+    if (const UnreadCost cost = unread.cost(); cost.longestMs.isKnown() && cost.longestMs.value > 0) {
         text += ", leaving " + pauseClause(timeline, cost, "unread ");
     }
     if (const std::string host = sharedHostText(timeline, position); !host.empty()) {

@@ -262,7 +262,9 @@ private:
             }
             return fmt::format(" after {} of silence", roundedDuration(unreadMs));
         }
-        const UnreadCost cost = departureCost(m_timeline, departure);
+        UnreadSum unread;
+        addDeparture(unread, m_timeline, departure);
+        const UnreadCost cost = unread.cost();
         const std::int64_t fetchedMs = fetchedInSilenceMs(departure);
         if (fetchedMs > 0 && fetchedMs == unreadMs) {
             return fmt::format(" after {} without a heartbeat, in which it kept fetching", roundedDuration(fetchedMs));
