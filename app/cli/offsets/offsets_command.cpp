@@ -61,7 +61,7 @@ terminal.
 a later timestamp. In a __cluster_metadata folder, reading starts from the newest snapshot (.checkpoint) that ends
 before that point. A group whose records of that time compaction may have removed is marked as doubtful.
 
---answers prints diagnostics, the first 20 of each type: hangingTransaction (live clusters only: open on the leader but
+--diagnostics prints the first 20 of each of these types: hangingTransaction (live clusters only: open on the leader but
 listed by no coordinator, KIP-664), openTransaction (with the partitions it blocks), pendingOffset, largestGroup,
 groupOfOffsetsAlone, offsetOfMissingTopic, backwardCommit, hottestCommitter, recordType (with what compaction would
 keep), controlRecords, reset, offsetRemoval (expired, deleted or unknown, by the brokers' offsets.retention.minutes),
@@ -93,7 +93,7 @@ Examples:
   bscope offsets --file /var/lib/kafka/__consumer_offsets-18 --filter 'group:payments key.topic:orders key.partition:3'
   bscope offsets --file /var/lib/kafka --group payments --at @2026-11-30T10:41:00Z
   bscope offsets --file /var/lib/kafka --history payments --fact 'offsets[orders-3]'
-  bscope --bootstrap 127.0.0.1:9092 offsets --topic __transaction_state --answers
+  bscope --bootstrap 127.0.0.1:9092 offsets --topic __transaction_state --diagnostics
   bscope --bootstrap 127.0.0.1:9092 offsets --topic __cluster_metadata --diff-broker
   bscope offsets --topic __cluster_metadata --file /var/lib/kafka/__cluster_metadata-0 --state --at 0:4711)";
 
@@ -219,10 +219,10 @@ std::string misuse(const OffsetsOptions& options) {
                "listings";
     }
     if (options.diffBroker && !options.at.empty()) {
-        return "--diff-broker compares the current state: --at applies only to --state, --answers and --history";
+        return "--diff-broker compares the current state: --at applies only to --state, --diagnostics and --history";
     }
     if (int{options.diffBroker} + int{options.answers} + int{!options.history.empty()} > 1) {
-        return "--diff-broker, --answers and --history are mutually exclusive";
+        return "--diff-broker, --diagnostics and --history are mutually exclusive";
     }
     if (!options.facts.empty() && options.history.empty()) {
         return "--fact requires --history";

@@ -8,7 +8,7 @@
 
 namespace brokerscope {
 
-// `offsets --answers`: what is worth knowing of an internal topic (AnswerCollector), a line or an object each. Text:
+// `offsets --diagnostics`: the diagnostics of an internal topic (AnswerCollector), a line or an object each. Text:
 //
 //   openTransaction: transaction tx-1 of producer 7 epoch 0 (Ongoing) holds back orders-3, open for …
 //
