@@ -151,8 +151,11 @@ bool DescribeTableReader::addRow(std::string_view line, const LogPlace& place) {
     if (++m_rows > kMaxRows) {
         return true;
     }
-    DescribeTable::Row row{
-        {}, cell("CONSUMER-ID"), cell("HOST"), cell("CLIENT-ID"), std::make_shared<const LogPlace>(place)};
+    DescribeTable::Row row;
+    row.memberId = cell("CONSUMER-ID");
+    row.host = cell("HOST");
+    row.clientId = cell("CLIENT-ID");
+    row.line = std::make_shared<const LogPlace>(place);
     row.offsets.topic = cell("TOPIC");
     row.offsets.partition = static_cast<std::int32_t>(partition);
     row.offsets.committed = committed;

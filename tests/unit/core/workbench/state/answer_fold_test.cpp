@@ -233,8 +233,11 @@ TEST(AnswerFold, OneResetDoesNotHideAnother) {
 TEST(AnswerFold, ATombstoneSaysHowLongTheGroupWasEmpty) {
     for (const bool isClassic : {true, false}) {
         OffsetsLog log;
-        log.writeRecords(isClassic ? std::vector{classic(1, {{"a", {}, ""}})}
-                                   : std::vector{member(5, "a"), epoch(3, 2)});
+        if (isClassic) {
+            log.writeRecords({classic(1, {{"a", {}, ""}})});
+        } else {
+            log.writeRecords({member(5, "a"), epoch(3, 2)});
+        }
         log.writeRecords({commit(0, 5)});
         log.wait(kOneDayMs);
         log.writeRecords(isClassic ? std::vector{classic(2, {})} : std::vector{gone(5, "a"), epoch(3, 3)});
