@@ -98,7 +98,7 @@ build() {
   if [ -e "$window" ]; then
     say "building what changed"
   else
-    say "building; the first time takes about 20 minutes on two cores"
+    say "building; the first time takes about 11 minutes on two cores"
   fi
   [ -e build/release/build.ninja ] || quietly configure_preset release ||
     fail "The build could not be configured: something it needs is missing, the lines above name it."
