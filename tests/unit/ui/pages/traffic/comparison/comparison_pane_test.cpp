@@ -31,8 +31,9 @@ TEST(ComparisonPane, AStepOpensItsPairAndBackspaceReturns) {
     pane.show();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&pane));
     const auto isDone = [&pane] { return !pane.isComparing(); };
-    pane.compareSequences(store, {.name = QStringLiteral("a"), .exchanges = {request(18, 0)}},
-                          {.name = QStringLiteral("b"), .exchanges = {request(18, 1), request(16, 0)}},
+    const ComparedTraffic left{.name = QStringLiteral("a"), .exchanges = {request(18, 0)}};
+    const ComparedTraffic right{.name = QStringLiteral("b"), .exchanges = {request(18, 1), request(16, 0)}};
+    pane.compareSequences(store, left, right,
                           [](const Exchange& exchange) { return static_cast<std::uint64_t>(exchange.id); });
     ASSERT_TRUE(QTest::qWaitFor(isDone));
     QTableView& steps = pane.steps();
