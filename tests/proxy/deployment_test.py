@@ -109,7 +109,7 @@ class DeploymentCosts(unittest.TestCase):
         warnings = [one for one in findings if one["severity"] != "note"]
         self.assertEqual(sorted(one["subject"]["group"] for one in warnings), sorted([*DEPLOYED, "p2.out"]))
         message = next(one["message"] for one in warnings if one["subject"]["group"] == "p2.coop")
-        self.assertRegex(message, r"^6 members timed out in a deployment, leaving \d+ partitions unread .*: (coop-\S+ ?){6}")
+        self.assertRegex(message, r"^6 members timed out in a deployment, leaving 35 partitions unread .*: (coop-\S+ ?){6}")
 
     def test_a_warning_counts_only_the_partitions_of_the_members_that_timed_out(self):
         # Some eager members were killed after they had revoked their partitions, so their callbacks name too few.
