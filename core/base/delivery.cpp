@@ -1,6 +1,7 @@
 #include "core/base/delivery.h"
 
-#include <charconv>
+#include "core/base/strings/parse_integer.h"
+
 #include <cstdint>
 #include <fmt/format.h>
 
@@ -8,11 +9,10 @@ namespace brokerscope {
 
 Result<WritePace> WritePace::parse(std::string_view text, const std::string& name) {
     WritePace pace;
-    const char* const end = text.data() + text.size();
-    std::from_chars(text.data(), end, pace.pieceBytes);
+    pace.pieceBytes = leadingInteger<std::size_t>(text).value_or(0);
     std::uint32_t pauseMs = 0;
     if (const std::size_t blank = text.rfind(' '); blank != std::string_view::npos) {
-        std::from_chars(text.data() + blank + 1, end, pauseMs);
+        pauseMs = leadingInteger<std::uint32_t>(text.substr(blank + 1)).value_or(0);
     }
     pace.pause = std::chrono::milliseconds(pauseMs);
     const bool isWellFormed = text == pace.toString() || text == std::to_string(pace.pieceBytes);

@@ -1,10 +1,10 @@
 #include "core/base/message_text.h"
 
 #include "core/base/diagnostic.h"
+#include "core/base/strings/parse_integer.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -28,10 +28,8 @@ MessageTranslator g_translator = nullptr;
 
 // A number of milliseconds as people say it: "30 s", "2 min", "500 ms".
 std::string durationText(std::string_view milliseconds) {
-    std::uint64_t number = 0;
-    const char* const end = milliseconds.data() + milliseconds.size();
-    const auto [read, fault] = std::from_chars(milliseconds.data(), end, number);
-    if (fault != std::errc() || read != end || number == 0 || number % 1000 != 0) {
+    const auto number = parseInteger<std::uint64_t>(milliseconds).value_or(0);
+    if (number == 0 || number % 1000 != 0) {
         return std::string(milliseconds) + " ms";
     }
     const std::uint64_t seconds = number / 1000;

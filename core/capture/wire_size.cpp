@@ -1,6 +1,7 @@
 #include "core/capture/wire_size.h"
 
 #include "core/base/notation/notation_text.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/capture/streams/frame_stream.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 
@@ -12,7 +13,7 @@ namespace {
 // The arguments of RequestIncomplete and AnswerIncomplete: bytes captured, bytes declared, reason.
 std::uint64_t sizeBeforeSnap(const std::vector<std::string>& arguments, std::uint64_t captured) {
     const bool isCut = arguments.size() >= 3 && arguments[2] == gapWords(GapReason::SnapLength);
-    return isCut ? notation::parseNumber<std::uint64_t>(arguments[1], 10).value_or(captured) : captured;
+    return isCut ? parseInteger<std::uint64_t>(arguments[1]).value_or(captured) : captured;
 }
 
 }  // namespace

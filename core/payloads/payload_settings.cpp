@@ -1,11 +1,11 @@
 #include "core/payloads/payload_settings.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/payloads/formats/json_access.h"
 #include "core/payloads/schema_file.h"
 #include "core/value/json_object.h"
 
-#include <charconv>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -20,14 +20,13 @@ Result<PayloadChoice> PayloadChoice::parse(std::string_view text) {
         PayloadChoice choice{
             PayloadFormat::Unknown, {}, std::string(text.substr(std::min(head.size() + 1, text.size())))};
         const std::string lower = asciiLowered(head);
-        const char* end = head.data() + head.size();
         if (lower.ends_with(".proto") || (isAvroFileName(head) && head == text)) {
             choice.schema = {SchemaKey::Kind::File, 0, std::string(head)};
         } else if (lower == "latest") {
             choice.schema = {SchemaKey::Kind::Subject, SchemaKey::kLatest};
-        } else if (std::int32_t id = 0;
-                   lower.starts_with("id:") && std::from_chars(head.data() + 3, end, id).ptr == end && id > 0) {
-            choice.schema = {SchemaKey::Kind::Id, id};
+        } else if (const auto id = parseInteger<std::int32_t>(lower.substr(lower.find(':') + 1));
+                   lower.starts_with("id:") && id > 0) {
+            choice.schema = {SchemaKey::Kind::Id, *id};
         } else {
             continue;
         }

@@ -1,5 +1,6 @@
 #include "core/payloads/record_content.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/real_number.h"
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
@@ -9,7 +10,6 @@
 #include "core/payloads/payload_decoder.h"
 #include "core/records/header_number.h"
 
-#include <charconv>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -19,10 +19,8 @@ bool visitJsonValue(std::string_view json, const FieldVisitor& visit) {
     if (json == "null" || json == "true" || json == "false") {
         return json == "null" ? visit({nullptr, {}}) : visit({json == "true", {}});
     }
-    std::int64_t integer = 0;
-    if (const auto [end, error] = std::from_chars(json.data(), json.data() + json.size(), integer);
-        error == std::errc() && end == json.data() + json.size()) {
-        return visit({integer, json});
+    if (const auto integer = parseInteger<std::int64_t>(json)) {
+        return visit({*integer, json});
     }
     const auto real = json.find_first_of("\"{[") == 0 ? std::nullopt : parseReal(json);
     return real ? visit({*real, json}) : visit({std::string_view(unquotedJson(json)), {}, true});

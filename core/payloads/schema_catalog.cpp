@@ -2,13 +2,13 @@
 
 #include "core/base/files/input_path.h"
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_conversion.h"
 #include "core/base/strings/uuid.h"
 #include "core/payloads/formats/json_access.h"
 #include "core/payloads/schema_store.h"
 #include "core/value/json_text.h"
 
-#include <charconv>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -148,9 +148,7 @@ Result<void> SchemaCatalog::addFolder(const std::string& path) {
             return std::unexpected(schema.error());
         }
         const std::string stem = name.substr(0, name.rfind('.'));
-        if (stem.find_first_not_of("0123456789") == std::string::npos) {
-            std::from_chars(stem.data(), stem.data() + stem.size(), schema->id);
-        }
+        schema->id = parseDigits<std::int32_t>(stem).value_or(schema->id);
         add(schema->id > 0 ? SchemaKey{SchemaKind::Id, schema->id} : SchemaKey{SchemaKind::Guid, 0, stem}, *schema);
         files[file.name] = std::move(*schema);
     }

@@ -1,21 +1,14 @@
 #include "core/schema/message_name.h"
 
+#include "core/base/strings/parse_integer.h"
+
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iterator>
 
 namespace brokerscope {
 namespace {
-
-// The number of an API, where it is one.
-std::optional<int> apiKeyIn(const std::string& name) {
-    int key = 0;
-    const char* end = name.data() + name.size();
-    const auto [at, status] = std::from_chars(name.data(), end, key);
-    return status == std::errc{} && at == end ? std::optional(key) : std::nullopt;
-}
 
 bool isOfRelease(const SchemaRegistry& registry, const std::string& definition, const std::string& release) {
     return registry.spec(definition, {release, false}).has_value();
@@ -30,7 +23,7 @@ Result<std::string> definitionNamed(const SchemaRegistry& registry, const Schema
     if (!definition || release.empty() || isOfRelease(registry, *definition, release)) {
         return definition;
     }
-    if (const auto key = apiKeyIn(name)) {
+    if (const auto key = parseInteger<int>(name)) {
         const std::vector<ApiInfo> apis = registry.apis({release, false});
         const auto found = std::ranges::find(apis, *key, [](const ApiInfo& api) { return int{api.key}; });
         if (found != apis.end()) {

@@ -1,5 +1,6 @@
 #include "core/schema/schema_registry.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/schema/api_table.h"
 #include "core/schema/definition_lookup.h"
 #include "core/schema/definition_store.h"
@@ -12,7 +13,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <filesystem>
 #include <fmt/format.h>
 #include <mutex>
@@ -236,10 +236,8 @@ Result<std::shared_ptr<const MessageSpec>> SchemaRegistry::spec(std::string_view
 }
 
 Result<std::string> SchemaRegistry::resolveName(std::string_view nameOrKey) const {
-    int key = 0;
-    const auto [end, status] = std::from_chars(nameOrKey.data(), nameOrKey.data() + nameOrKey.size(), key);
-    if (status == std::errc{} && end == nameOrKey.data() + nameOrKey.size()) {
-        const ApiInfo* known = api(key);
+    if (const auto key = parseInteger<int>(nameOrKey)) {
+        const ApiInfo* known = api(*key);
         return known == nullptr ? failure(MessageId::UnknownApiKey, {std::string(nameOrKey)})
                                 : Result<std::string>(known->name + "Request");
     }

@@ -1,12 +1,12 @@
 #include "core/security/scram.h"
 
 #include "core/base/strings/base64.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/security/config_text.h"
 #include "core/security/digest.h"
 #include "core/security/security_error.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -84,13 +84,11 @@ private:
         const std::string nonce = scramAttribute(serverFirst, 'r');
         const auto salt = fromBase64(scramAttribute(serverFirst, 's'));
         const std::string count = scramAttribute(serverFirst, 'i');
-        std::int64_t iterations = 0;
-        const bool isNumber =
-            std::from_chars(count.data(), count.data() + count.size(), iterations).ptr == count.data() + count.size();
+        const auto iterations = parseInteger<std::int64_t>(count).value_or(0);
         if (!nonce.starts_with(m_nonce) || nonce.size() == m_nonce.size()) {
             return violation("its nonce does not start with the client nonce");
         }
-        if (!salt || salt->empty() || !isNumber || count.empty() || serverFirst.starts_with("m=")) {
+        if (!salt || salt->empty() || !isIntegerText(count) || serverFirst.starts_with("m=")) {
             return violation("it is not r=NONCE,s=SALT,i=ITERATIONS");
         }
         if (iterations < kMinScramIterations || iterations > kMaxScramIterations) {

@@ -2,11 +2,11 @@
 
 #include "core/base/hex.h"
 #include "core/base/strings/base64.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/utf8.h"
 #include "core/schema/definitions/default_value.h"
 
 #include <array>
-#include <charconv>
 #include <cmath>
 #include <limits>
 
@@ -31,9 +31,7 @@ std::optional<std::int64_t> wholeNumber(const JsonValue& json) {
         return static_cast<std::int64_t>(*real);
     }
     if (const auto* text = json.as<std::string>()) {
-        std::int64_t value = 0;
-        const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), value);
-        return error == std::errc() && end == text->data() + text->size() ? std::optional(value) : std::nullopt;
+        return parseInteger<std::int64_t>(*text);
     }
     const auto* integer = json.as<std::int64_t>();
     return integer != nullptr ? std::optional(*integer) : std::nullopt;

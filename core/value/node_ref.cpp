@@ -1,9 +1,9 @@
 #include "core/value/node_ref.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/utf8.h"
 #include "core/value/node_descriptions.h"
 
-#include <charconv>
 #include <utility>
 
 namespace brokerscope {
@@ -141,13 +141,13 @@ std::optional<NodeRef> NodeRef::find(std::string_view path) const {
     NodeRef at = *this;
     while (!path.empty()) {
         if (path.front() == '[') {
-            std::size_t index = 0;
-            const auto [end, error] = std::from_chars(path.data() + 1, path.data() + path.size(), index);
-            if (error != std::errc() || end == path.data() + path.size() || *end != ']' || index >= at.childCount()) {
+            path.remove_prefix(1);
+            const auto index = takeInteger<std::size_t>(path);
+            if (!index || !path.starts_with(']') || *index >= at.childCount()) {
                 return std::nullopt;
             }
-            path.remove_prefix(static_cast<std::size_t>(end - path.data()) + 1);
-            at = at.child(index);
+            path.remove_prefix(1);
+            at = at.child(*index);
             continue;
         }
         if (path.front() == '.') {

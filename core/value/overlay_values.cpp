@@ -1,11 +1,11 @@
 #include "core/value/overlay_values.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/uuid.h"
 #include "core/schema/overlays/field_meaning.h"
 #include "core/value/draft/value_draft.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -120,8 +120,8 @@ private:
         std::size_t first = 0;
         std::size_t last = array.childCount();
         if (close > 1) {
-            const auto [end, error] = std::from_chars(rest.data() + 1, rest.data() + close, first);
-            if (error != std::errc() || end != rest.data() + close || first >= last) {
+            first = parseInteger<std::size_t>(rest.substr(1, close - 1)).value_or(last);
+            if (first >= last) {
                 return;
             }
             last = first + 1;

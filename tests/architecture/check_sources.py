@@ -9,7 +9,7 @@ import sys
 
 from qt_headers import qt_module
 from rules import (ANALYSIS, EVERYWHERE, FOLDERS, LIBRARIES, LIBRARY_OF, LIBRARY_OF_TARGET, MAX_HEADERS, MAY_SEND, ONLY_INCLUDED_BY,
-                   OWN_TARGETS, PAGES, STANDARD, SYSTEM, SYSTEM_FOLDERS)
+                   OWN_TARGETS, PAGES, SELF_CONTAINED_HEADERS, STANDARD, SYSTEM, SYSTEM_FOLDERS)
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 HEADER_LINES, SOURCE_LINES, FUNCTION_LINES = 150, 600, 60
@@ -63,7 +63,8 @@ def includes(root):
         for bracket, name in INCLUDE.findall(path.read_text()):
             library = library_of(name)
             if bracket == '"':
-                if not name.endswith(".moc") and (why := why_not_included(folder, name.rpartition("/")[0])):
+                is_free = name.endswith(".moc") or name in SELF_CONTAINED_HEADERS
+                if not is_free and (why := why_not_included(folder, name.rpartition("/")[0])):
                     yield f"{path}: may not include {name}: {why}"
             elif library is None:
                 if name not in STANDARD and not (name in SYSTEM and is_within(folder, SYSTEM_FOLDERS)):

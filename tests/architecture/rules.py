@@ -49,6 +49,8 @@ app/gui
 app/cli/streams app/cli/support app/cli/output app/cli/live app/cli/messages app/cli/requests app/cli/files app/cli/captures app/cli/topics
     app/cli/proxy app/cli/groups app/cli/offsets app/cli
 """.split()
+# These include nothing of the project, so the folders before theirs may use them too.
+SELF_CONTAINED_HEADERS = ["core/base/strings/parse_integer.h"]
 MAX_HEADERS = 25  # in one folder
 # The front ends reach brokers through core/workbench and core/proxy, and neither includes the other.
 ONLY_INCLUDED_BY = {"core/net": "core", "ui": ("ui", "app/gui"), "app/gui": "app/gui"}

@@ -3,6 +3,7 @@
 #include "app/cli/captures/file_problems.h"
 #include "app/cli/groups/group_overview.h"
 #include "app/cli/support/input_files.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/groups/assignors/assignment_explanation.h"
 #include "core/groups/assignors/assignment_prediction.h"
 #include "core/investigation/investigation.h"
@@ -10,7 +11,6 @@
 #include "core/text/groups/group_event_text.h"
 
 #include <CLI/CLI.hpp>
-#include <charconv>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -26,10 +26,8 @@ Result<AssignmentChange> changeOfArguments(const SimulationArguments& arguments)
     }
     for (const std::string& text : arguments.partitions) {
         const std::size_t equals = text.rfind('=');
-        const std::string_view number = std::string_view(text).substr(equals + 1);
-        std::uint32_t count = 0;
-        const char* end = std::from_chars(number.data(), number.data() + number.size(), count).ptr;
-        if (equals == 0 || equals == std::string::npos || count == 0 || end != number.data() + number.size()) {
+        const auto count = parseInteger<std::uint32_t>(std::string_view(text).substr(equals + 1)).value_or(0);
+        if (equals == 0 || equals == std::string::npos || count == 0) {
             return failure(MessageId::InvalidValue,
                            {"--partitions", text, fmt::format("TOPIC=N, with N from 1 to {}", kMaxAssignorPartitions)});
         }

@@ -3,13 +3,13 @@
 #include "app/cli/live/profile_secrets.h"
 #include "app/cli/streams/standard_output.h"
 #include "core/base/strings/nearest_name.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/security/security_error.h"
 #include "core/workbench/client_settings.h"
 #include "core/workbench/config/config_reader.h"
 #include "core/workbench/connecting/profile.h"
 
 #include <array>
-#include <charconv>
 #include <fmt/format.h>
 #include <istream>
 #include <ostream>
@@ -186,12 +186,11 @@ Result<std::chrono::milliseconds> parseDuration(std::string_view option, std::st
         if (digits.empty() || unit == kUnits.end()) {
             return refuse(kForm);
         }
-        std::int64_t number = 0;
-        const bool fits = std::from_chars(digits.data(), digits.data() + digits.size(), number).ec == std::errc();
-        if (!fits || number > (kMaxMs - totalMs) / unit->milliseconds) {
+        const auto number = parseInteger<std::int64_t>(digits);
+        if (!number || *number > (kMaxMs - totalMs) / unit->milliseconds) {
             return refuse("within the maximum of 24h");
         }
-        totalMs += number * unit->milliseconds;
+        totalMs += *number * unit->milliseconds;
     }
     if (totalMs == 0) {
         return refuse(kForm);

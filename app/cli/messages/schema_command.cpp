@@ -2,6 +2,7 @@
 
 #include "app/cli/support/count_option.h"
 #include "app/cli/support/message_choice.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/schema/definition_choice.h"
 #include "core/text/reference/layout_bnf.h"
 #include "core/text/reference/layout_dump.h"
@@ -11,7 +12,6 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <charconv>
 #include <ostream>
 
 namespace brokerscope {
@@ -39,15 +39,12 @@ struct SchemaOptions {
 };
 
 // "A..B".
-std::optional<VersionPair> parsePair(const std::string& text) {
-    VersionPair pair;
-    const char* end = text.data() + text.size();
-    auto [at, error] = std::from_chars(text.data(), end, pair.from);
-    if (error != std::errc() || end - at < 3 || at[0] != '.' || at[1] != '.') {
+std::optional<VersionPair> parsePair(std::string_view text) {
+    const auto from = takeInteger<int>(text);
+    if (!from || !text.starts_with("..")) {
         return std::nullopt;
     }
-    const auto [last, error2] = std::from_chars(at + 2, end, pair.to);
-    return error2 == std::errc() && last == end ? std::optional(pair) : std::nullopt;
+    return parseInteger<int>(text.substr(2)).transform([&from](int to) { return VersionPair{*from, to}; });
 }
 
 int runDiff(const CommandContext& context, const SchemaOptions& options) {

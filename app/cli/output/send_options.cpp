@@ -1,20 +1,11 @@
 #include "app/cli/output/send_options.h"
 
+#include "core/base/strings/parse_integer.h"
+
 #include <array>
-#include <charconv>
 #include <string_view>
 
 namespace brokerscope {
-namespace {
-
-std::optional<int> parseVersion(std::string_view text) {
-    int version = 0;
-    const auto [at, error] = std::from_chars(text.data(), text.data() + text.size(), version);
-    const bool whole = error == std::errc() && at == text.data() + text.size();
-    return whole && version >= -32768 && version <= 32767 ? std::optional(version) : std::nullopt;
-}
-
-}  // namespace
 
 std::optional<VersionWish> VersionWish::parse(const std::string& text) {
     VersionWish wish;
@@ -26,8 +17,11 @@ std::optional<VersionWish> VersionWish::parse(const std::string& text) {
         return wish;
     }
     const std::size_t dots = text.find("..");
-    wish.from = parseVersion(std::string_view(text).substr(0, dots));
-    wish.to = dots == std::string::npos ? wish.from : parseVersion(std::string_view(text).substr(dots + 2));
+    wish.from = parseInteger<std::int16_t>(std::string_view(text).substr(0, dots));
+    wish.to = wish.from;
+    if (dots != std::string::npos) {
+        wish.to = parseInteger<std::int16_t>(std::string_view(text).substr(dots + 2));
+    }
     if (!wish.from || !wish.to || *wish.from > *wish.to) {
         return std::nullopt;
     }

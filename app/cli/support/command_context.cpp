@@ -3,11 +3,11 @@
 #include "app/cli/support/payload_session.h"
 #include "core/base/files/output_file.h"
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/schema/message_name.h"
 #include "core/text/diagnostic_json.h"
 
 #include <algorithm>
-#include <charconv>
 #include <ostream>
 
 namespace brokerscope {
@@ -23,12 +23,9 @@ namespace {
 
 Result<void> applyLimit(Limits& limits, const std::string& text) {
     const std::size_t equals = text.find('=');
-    std::uint64_t value = 0;
     if (equals != std::string::npos) {
-        const char* end = text.data() + text.size();
-        const auto [at, error] = std::from_chars(text.data() + equals + 1, end, value);
-        if (error == std::errc() && at == end) {
-            const auto set = limits.set(text.substr(0, equals), value);
+        if (const auto value = parseInteger<std::uint64_t>(text.substr(equals + 1))) {
+            const auto set = limits.set(text.substr(0, equals), *value);
             return set ? set : ofOption("--limit", set.error());
         }
     }

@@ -1,6 +1,7 @@
 #include "app/cli/support/count_option.h"
 
-#include <charconv>
+#include "core/base/strings/parse_integer.h"
+
 #include <cstdint>
 #include <fmt/format.h>
 #include <limits>
@@ -12,13 +13,10 @@ template <typename Number>
 std::string checkRange(const std::string& text) {
     constexpr auto kLeast = std::numeric_limits<Number>::min();
     constexpr auto kGreatest = std::numeric_limits<Number>::max();
-    Number number = 0;
-    const char* const end = text.data() + text.size();
-    const auto [read, fault] = std::from_chars(text.data(), end, number);
-    if (read != end || fault == std::errc::invalid_argument) {
+    if (!isIntegerText(text)) {
         return fmt::format("\"{}\" is not an integer", text);
     }
-    return fault == std::errc() ? std::string() : fmt::format("{} is outside {} to {}", text, kLeast, kGreatest);
+    return parseInteger<Number>(text) ? std::string() : fmt::format("{} is outside {} to {}", text, kLeast, kGreatest);
 }
 
 }  // namespace
@@ -32,10 +30,7 @@ std::string checkInt32(const std::string& text) {
 }
 
 std::string checkCount(const std::string& text) {
-    std::uint64_t number = 0;
-    const char* const end = text.data() + text.size();
-    const auto [read, fault] = std::from_chars(text.data(), end, number);
-    const bool isCount = fault == std::errc() && read == end && number > 0;
+    const bool isCount = parseInteger<std::uint64_t>(text).value_or(0) > 0;
     return isCount ? std::string() : fmt::format("\"{}\" is not a positive integer", text);
 }
 

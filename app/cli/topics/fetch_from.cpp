@@ -1,25 +1,15 @@
 #include "app/cli/topics/fetch_from.h"
 
 #include "core/base/strings/epoch_time.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/written_time.h"
 
-#include <charconv>
 #include <optional>
 
 namespace brokerscope {
-namespace {
-
-std::optional<std::int64_t> wholeNumber(std::string_view text) {
-    std::int64_t number = 0;
-    const auto [at, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool isNumber = error == std::errc() && at == text.data() + text.size();
-    return isNumber && number >= 0 ? std::optional(number) : std::nullopt;
-}
-
-}  // namespace
 
 Result<void> checkTimeUnit(std::string_view option, std::string_view text) {
-    const auto number = text.starts_with('@') ? wholeNumber(text.substr(1)) : std::nullopt;
+    const auto number = text.starts_with('@') ? parseDigits<std::int64_t>(text.substr(1)) : std::nullopt;
     if (const std::string doubt = doubtAboutEpochMs(option, "@", number.value_or(0)); !doubt.empty()) {
         return failure(MessageId::Other, {doubt});
     }
@@ -42,7 +32,7 @@ Result<void> readPosition(const std::string& option, std::string_view text, Fetc
     }
     const bool isTime = text.starts_with('@');
     const std::string_view number = text.substr(isTime ? 1 : 0);
-    auto value = wholeNumber(number);
+    auto value = parseDigits<std::int64_t>(number);
     if (isTime && !value) {
         const auto time = readTime(number);
         value = time && !time->isOfAnyDay ? std::optional(time->fromMs) : std::nullopt;
@@ -80,7 +70,7 @@ Result<ReadingEnd> readFetchUntil(std::string_view text, const FetchOptions& sta
 }
 
 Result<void> readFetchFromOrTail(std::string_view text, FetchOptions& options) {
-    const auto count = text.starts_with('-') ? wholeNumber(text.substr(1)) : std::nullopt;
+    const auto count = text.starts_with('-') ? parseDigits<std::int64_t>(text.substr(1)) : std::nullopt;
     if (!count) {
         return readFetchFrom(text, options).transform_error([](Error error) {
             if (error.id == MessageId::InvalidValue) {
@@ -98,7 +88,7 @@ Result<void> readFetchTopic(std::string_view text, FetchOptions& options) {
     const std::size_t colon = text.rfind(':');
     options.topic = text.substr(0, colon);
     if (colon != std::string_view::npos) {
-        const auto partition = wholeNumber(text.substr(colon + 1));
+        const auto partition = parseDigits<std::int64_t>(text.substr(colon + 1));
         if (!partition || *partition > INT32_MAX) {
             return failure(MessageId::InvalidValue, {"TOPIC", std::string(text), "TOPIC or TOPIC:PARTITION"});
         }

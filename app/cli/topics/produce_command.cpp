@@ -9,6 +9,7 @@
 #include "app/cli/topics/produce_report.h"
 #include "app/cli/topics/topic_lookup.h"
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/workbench/connecting/partitioner_setting.h"
@@ -77,7 +78,7 @@ ProduceOptions produceOptions(const CommandContext& context, const ProduceArgume
     while (compressionName(options.compression) != arguments.compression) {
         options.compression = static_cast<CompressionType>(static_cast<int>(options.compression) + 1);
     }
-    options.acks = static_cast<std::int16_t>(arguments.acks == "all" ? -1 : std::stoi(arguments.acks));
+    options.acks = parseInteger<std::int16_t>(arguments.acks).value_or(-1);  // -1 is "all"
     for (const PartitionerInfo& info : kPartitioners) {
         if (equalIgnoringCase(arguments.partitioner, info.client) || arguments.partitioner == info.hash) {
             options.partitioner = {info.partitioner};

@@ -1,8 +1,9 @@
 #include "core/base/files/file_signature.h"
 
+#include "core/base/strings/parse_integer.h"
+
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -40,9 +41,7 @@ bool isTarHeader(std::string_view header) {
     }
     std::string_view digits = header.substr(kChecksumAt, kChecksumSize);
     digits.remove_prefix(std::min(digits.find_first_not_of(' '), digits.size()));
-    unsigned stored = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), stored, 8);
-    return stored == sum;
+    return leadingInteger<unsigned>(digits, kOctalBase).value_or(0) == sum;
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "core/base/notation/escaped_string.h"
 
 #include "core/base/notation/notation_text.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_conversion.h"
 
 #include <algorithm>
@@ -52,7 +53,7 @@ std::size_t readEscape(std::string_view text, ByteBuffer& bytes, EscapeDialect d
     if (text.front() == 'u' || text.front() == 'U') {
         const std::size_t braces = text.starts_with("u{") ? 1 : 0;
         const auto digits = leadingDigits(text.substr(1 + braces), kHexDigits, text[0] == 'u' && braces == 0 ? 4 : 8);
-        const auto code = parseNumber<std::uint32_t>(digits, 16);
+        const auto code = parseInteger<std::uint32_t>(digits, kHexBase);
         if (!code || *code == kReplacementCharacter || *code > 0x10ffff || (*code >= 0xd800 && *code < 0xe000)) {
             return 0;
         }
@@ -62,7 +63,7 @@ std::size_t readEscape(std::string_view text, ByteBuffer& bytes, EscapeDialect d
     const bool isHex = text.front() == 'x';
     const auto digits = isHex ? leadingDigits(text.substr(1), kHexDigits, 2)
                               : leadingDigits(text, "01234567", dialect.hasOctal ? 3 : 1);
-    const auto byte = parseNumber<std::uint8_t>(digits, isHex ? 16 : 8);
+    const auto byte = parseInteger<std::uint8_t>(digits, isHex ? kHexBase : kOctalBase);
     if (!byte) {
         return 0;
     }

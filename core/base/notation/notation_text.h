@@ -2,7 +2,6 @@
 
 #include "core/base/error.h"
 
-#include <charconv>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,13 +23,6 @@ std::string_view after(std::string_view text, std::string_view part);
 
 bool isHexDigits(std::string_view word);  // one or more, and nothing else
 bool isAlphanumeric(char character);
-
-template <typename Number>
-std::optional<Number> parseNumber(std::string_view digits, int base) {
-    Number number = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number, base);
-    return error == std::errc() && end == digits.data() + digits.size() ? std::optional(number) : std::nullopt;
-}
 
 // InvalidValue: `place`: "text" is not `expected`.
 std::unexpected<Error> invalidAt(std::string place, std::string_view text, std::string expected);

@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/base/notation/escaped_string.h"
 #include "core/base/notation/notation_text.h"
+#include "core/base/strings/parse_integer.h"
 
 #include <algorithm>
 #include <array>
@@ -105,7 +106,7 @@ bool appendElement(ByteBuffer& bytes, std::string_view element, int base) {
     }
     const bool isNegativeHex = element.starts_with("-0x");
     const auto number =
-        isNegativeHex ? parseNumber<int>('-' + std::string(element.substr(3)), 16) : parseNumber<int>(element, 10);
+        isNegativeHex ? parseInteger<int>('-' + std::string(element.substr(3)), kHexBase) : parseInteger<int>(element);
     // 010 is eight in a program and sixteen in a log.
     if (!number || (element.size() > 1 && element.starts_with('0')) || *number < INT8_MIN || *number > UINT8_MAX) {
         return false;

@@ -2,6 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/base/notation/notation_text.h"
+#include "core/base/strings/parse_integer.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -98,7 +99,7 @@ std::vector<DumpRow> possibleRows(std::string_view line) {
 }
 
 std::optional<std::uint64_t> offsetOf(const DumpRow& row, int base) {
-    return parseNumber<std::uint64_t>(row.offset, base);
+    return parseInteger<std::uint64_t>(row.offset, base);
 }
 
 struct DumpStart {

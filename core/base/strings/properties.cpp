@@ -1,9 +1,9 @@
 #include "core/base/strings/properties.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_conversion.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace brokerscope {
@@ -28,11 +28,13 @@ std::string unescapeProperty(std::string_view text) {
     std::string out;
     std::u16string units;  // \u escapes in a row, which may be surrogate pairs
     for (std::size_t i = 0; i < text.size(); ++i) {
-        std::uint16_t unit = 0;
-        if (const std::string_view escape = text.substr(i, 6);
-            escape.size() == 6 && escape.starts_with("\\u") &&
-            std::from_chars(escape.data() + 2, escape.data() + 6, unit, 16).ptr == escape.data() + 6) {
-            units += static_cast<char16_t>(unit);
+        const std::string_view escape = text.substr(i, 6);
+        std::optional<std::uint16_t> unit;
+        if (escape.size() == 6 && escape.starts_with("\\u")) {
+            unit = parseInteger<std::uint16_t>(escape.substr(2), kHexBase);
+        }
+        if (unit) {
+            units += static_cast<char16_t>(*unit);
             i += 5;
             continue;
         }

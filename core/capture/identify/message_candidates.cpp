@@ -1,4 +1,5 @@
 #include "core/capture/identify/message_candidates.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/capture/identify/encoding_repair.h"
 
 #include "core/base/notation/notation_text.h"
@@ -129,7 +130,7 @@ double cutCost(const SharedTree& frame, const Limits& limits) {
     if (last.id != MessageId::LengthBeyondEnd && last.id != MessageId::CountBeyondEnd) {
         return sizeCost - kErrorCost + missingEndCost(frame, size, limits);
     }
-    const auto length = notation::parseNumber<std::int64_t>(last.arguments.front(), 10);
+    const auto length = parseInteger<std::int64_t>(last.arguments.front());
     if (!length || *length > size + std::int64_t{kFrameSizeBytes} - std::int64_t(last.span.end())) {
         return sizeCost;
     }

@@ -2,6 +2,7 @@
 
 #include "core/base/notation/notation_text.h"
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_scan.h"
 #include "core/capture/identify/plausibility.h"
 #include "core/codec/byte_writer.h"
@@ -84,12 +85,12 @@ std::optional<NotationReading> sizeInErrorText(std::string_view text) {
     // Any other client's wording counts if its number spells another protocol.
     if (isBare && (lower.find("size") != std::string::npos || lower.find("length") != std::string::npos)) {
         for (const std::string_view word : notation::split(lower, " \t\n:=,.()[]")) {
-            if (notation::parseNumber<std::int32_t>(word, 10) && sizeInErrorText(word)) {
+            if (parseInteger<std::int32_t>(word) && sizeInErrorText(word)) {
                 digits = word;
             }
         }
     }
-    const auto size = notation::parseNumber<std::int32_t>(digits, 10);
+    const auto size = parseInteger<std::int32_t>(digits);
     ByteWriter out(4);
     out.putFixed(static_cast<std::uint32_t>(size.value_or(0)), 4);
     if (!size || (isBare && (digits.starts_with('0') || !otherProtocol(out.written())))) {

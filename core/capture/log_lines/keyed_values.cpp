@@ -1,5 +1,4 @@
 #include "core/capture/log_lines/keyed_values.h"
-#include <charconv>
 
 #include "core/base/strings/ascii.h"
 
@@ -76,12 +75,6 @@ bool isLogWordCharacter(char c) {
 
 std::string_view withoutIndent(std::string_view text) {
     return text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
-}
-
-std::optional<std::int64_t> logNumber(std::string_view text) {
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
 }
 
 }  // namespace brokerscope

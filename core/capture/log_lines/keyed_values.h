@@ -17,7 +17,4 @@ std::size_t quotedEnd(std::string_view text, std::size_t quote);
 bool isLogWordCharacter(char c);
 std::string_view withoutIndent(std::string_view text);
 
-// Nothing: the text is more than an integer.
-std::optional<std::int64_t> logNumber(std::string_view text);
-
 }  // namespace brokerscope

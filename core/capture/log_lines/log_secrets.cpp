@@ -1,7 +1,7 @@
 #include "core/capture/log_lines/log_secrets.h"
-#include <charconv>
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/capture/log_lines/keyed_values.h"
 
 #include <algorithm>
@@ -94,7 +94,7 @@ std::string withoutAsciiEscapes(std::string_view text) {
         const std::string_view escape = text.substr(at, kEscapeBytes);
         int code = 0;
         if (escape.starts_with(kEscape)) {
-            std::from_chars(escape.data() + kEscape.size(), escape.data() + escape.size(), code, 16);
+            code = leadingInteger<int>(escape.substr(kEscape.size()), kHexBase).value_or(0);
         }
         const bool isEscape = code >= ' ' && code <= '~';
         plain += isEscape ? static_cast<char>(code) : text[at];

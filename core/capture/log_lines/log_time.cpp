@@ -1,6 +1,7 @@
 #include "core/capture/log_lines/log_time.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/written_time.h"
 #include "core/capture/log_lines/keyed_values.h"
 
@@ -21,7 +22,7 @@ std::string_view leadingDigits(std::string_view text) {
 }
 
 int smallNumber(std::string_view text) {
-    return text.size() <= 4 ? static_cast<int>(logNumber(text).value_or(-1)) : -1;
+    return text.size() <= 4 ? static_cast<int>(parseInteger<std::int64_t>(text).value_or(-1)) : -1;
 }
 
 int monthNumber(std::string_view name) {
@@ -156,15 +157,18 @@ std::optional<LogTime> clockAt(std::string_view text, std::size_t at, std::size_
 // From 2014 to 2039, and as a column or value of its own: other numbers are as long.
 std::optional<LogTime> epochAt(std::string_view text, std::size_t at, std::size_t length) {
     constexpr std::string_view kNanos = ",\"nanoOfSecond\":";  // log4j2's JsonLayout
-    const std::int64_t seconds =
-        length >= 10 && length <= 19 && length % 3 == 1 ? logNumber(text.substr(at, 10)).value_or(0) : 0;
+    const std::int64_t seconds = length >= 10 && length <= 19 && length % 3 == 1
+                                     ? parseInteger<std::int64_t>(text.substr(at, 10)).value_or(0)
+                                     : 0;
     if (seconds < 1'400'000'000 || seconds > 2'200'000'000 ||
         (at > 0 && std::string_view(" \t|,;:=\"[").find(text[at - 1]) == std::string_view::npos)) {
         return std::nullopt;
     }
     const std::string_view rest = text.substr(at + 10);
     if (rest.starts_with(kNanos)) {
-        return LogTime{seconds * 1000 + logNumber(leadingDigits(rest.substr(kNanos.size(), 9))).value_or(0) / 1'000'000,
+        return LogTime{seconds * 1000 +
+                           parseInteger<std::int64_t>(leadingDigits(rest.substr(kNanos.size(), 9))).value_or(0) /
+                               1'000'000,
                        LogTime::Form::Complete, true};
     }
     const std::string_view fraction = leadingDigits(rest.substr(rest.starts_with('.') ? 1 : 0));

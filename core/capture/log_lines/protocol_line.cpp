@@ -2,6 +2,7 @@
 
 #include "core/base/notation/notation_text.h"
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_scan.h"
 #include "core/capture/log_lines/java_text.h"
 #include "core/capture/log_lines/log_wrapper.h"
@@ -42,7 +43,7 @@ template <typename Number>
 Number numberAfter(std::string_view text, std::string_view start) {
     const std::string_view rest = textAfter(text, start);
     const std::size_t end = rest.find_first_not_of("0123456789");
-    return notation::parseNumber<Number>(rest.substr(0, end == std::string_view::npos ? 0 : end), 10).value_or(-1);
+    return parseInteger<Number>(rest.substr(0, end == std::string_view::npos ? 0 : end)).value_or(-1);
 }
 
 std::size_t findProtocolWording(std::string_view text) {
@@ -74,7 +75,7 @@ std::int16_t loggedApiKey(const SchemaRegistry& registry, std::string_view name)
 // Logs write IPv6 addresses with or without brackets.
 std::optional<Endpoint> loggedEndpoint(std::string_view text) {
     const std::size_t colon = text.rfind(':');
-    const auto port = notation::parseNumber<std::uint16_t>(text.substr(colon + 1), 10);
+    const auto port = parseInteger<std::uint16_t>(text.substr(colon + 1));
     if (!port || colon > kMaxLoggedNameBytes) {
         return std::nullopt;
     }
@@ -92,7 +93,7 @@ std::string_view javaContextValue(std::string_view prefix, std::string_view key)
 // Bootstrap servers are negative. Broker 1 as a coordinator is "+1", or INT32_MAX - 1 in older releases.
 void setJavaNode(ProtocolLine& line, std::string_view node) {
     constexpr std::int32_t kMinCoordinatorNode = INT32_MAX / 2;
-    const auto id = notation::parseNumber<std::int32_t>(node.substr(node.starts_with('+') ? 1 : 0), 10);
+    const auto id = parseInteger<std::int32_t>(node.substr(node.starts_with('+') ? 1 : 0));
     if (id) {
         line.channel = std::string(node) + ' ' + line.clientId;
         line.brokerId = *id >= kMinCoordinatorNode ? INT32_MAX - *id : std::max(*id, -1);
@@ -226,7 +227,7 @@ ProtocolLine rdkafkaLine(const SchemaRegistry& registry, std::string_view messag
     const std::string_view node = prefix.substr(prefix.rfind(' ') + 1);
     const std::string_view address = node.substr(0, node.rfind('/'));
     line.broker = loggedEndpoint(address.substr(address.rfind('/') + 1));
-    line.brokerId = notation::parseNumber<std::int32_t>(node.substr(node.rfind('/') + 1), 10).value_or(-1);
+    line.brokerId = parseInteger<std::int32_t>(node.substr(node.rfind('/') + 1)).value_or(-1);
     const std::string_view handle = rdkafkaHandle(prefix);
     line.clientId = textBefore(handle, "#");
     // A bootstrap connection may get its broker's id while a request is in flight, but keeps its thread.

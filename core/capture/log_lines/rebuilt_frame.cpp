@@ -1,6 +1,7 @@
 #include "core/capture/log_lines/rebuilt_frame.h"
 
 #include "core/base/notation/notation_text.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/codec/encoder.h"
 #include "core/codec/frame_layouts.h"
 #include "core/codec/frame_size.h"
@@ -21,7 +22,7 @@ constexpr std::array<std::string_view, 4> kLogPlaceholders{"REDACTED", "[hidden]
 
 std::optional<std::int64_t> loggedInteger(const JsonValue& value) {
     if (const auto* word = value.as<std::string>()) {
-        return notation::parseNumber<std::int64_t>(*word, 10);
+        return parseInteger<std::int64_t>(*word);
     }
     const auto* number = value.as<std::int64_t>();
     return number != nullptr ? std::optional(*number) : std::nullopt;

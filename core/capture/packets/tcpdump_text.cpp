@@ -2,6 +2,7 @@
 
 #include "core/base/notation/notation_text.h"
 #include "core/base/notation/offset_dump.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/capture/packets/endian_reader.h"
 
 #include <algorithm>
@@ -34,7 +35,7 @@ std::optional<std::array<std::uint16_t, 3>> readTriple(std::string_view word, st
     const auto parts = notation::split(word, separator);
     std::array<std::uint16_t, 3> numbers{};
     for (std::size_t i = 0; i < numbers.size(); ++i) {
-        const auto number = parts.size() == 3 ? notation::parseNumber<std::uint16_t>(parts[i], 10) : std::nullopt;
+        const auto number = parts.size() == 3 ? parseInteger<std::uint16_t>(parts[i]) : std::nullopt;
         if (!number) {
             return std::nullopt;
         }
@@ -51,7 +52,7 @@ struct PrintedTime {
 // "22:13:20.003000", "2023-11-14 22:13:20.003000" or "1700000000.003000" at the start of a line.
 std::optional<PrintedTime> readPrintedTime(std::string_view line) {
     auto words = notation::split(line.substr(0, 64), " ");
-    if (!words.empty() && notation::parseNumber<std::uint64_t>(words[0], 10)) {
+    if (!words.empty() && parseInteger<std::uint64_t>(words[0])) {
         words.erase(words.begin());  // the packet number of -#
     }
     const auto date = words.size() > 1 ? readTriple(words[0], "-") : std::nullopt;
@@ -59,9 +60,9 @@ std::optional<PrintedTime> readPrintedTime(std::string_view line) {
     if (parts.size() != 2 || (parts[1].size() != 6 && parts[1].size() != 9)) {
         return std::nullopt;
     }
-    const auto fraction = notation::parseNumber<std::uint32_t>(parts[1], 10);
+    const auto fraction = parseInteger<std::uint32_t>(parts[1]);
     const auto clock = readTriple(parts[0], ":");
-    const auto epoch = notation::parseNumber<std::uint32_t>(parts[0], 10);
+    const auto epoch = parseInteger<std::uint32_t>(parts[0]);
     if (!fraction || (!clock && !epoch)) {
         return std::nullopt;
     }

@@ -1,10 +1,10 @@
 #include "core/capture/streams/proxy_preamble.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/capture/packets/endian_reader.h"
 #include "core/capture/packets/ip_address.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace brokerscope {
@@ -43,14 +43,6 @@ std::optional<Endpoint> checkedEndpoint(std::string_view host, std::uint16_t por
                                                           : std::nullopt;
 }
 
-// 0 if the text does not start with a number of that type.
-template <typename Number>
-Number leadingNumber(std::string_view text) {
-    Number number = 0;
-    std::from_chars(text.data(), text.data() + text.size(), number);
-    return number;
-}
-
 // The size up to and including the first empty line; 0: there is none yet.
 std::size_t httpHeaderSize(std::string_view text) {
     for (std::size_t at = text.find('\n'); at != std::string_view::npos; at = text.find('\n', at + 1)) {
@@ -68,7 +60,7 @@ std::size_t httpBodySize(std::string_view header) {
         header, kName, [](char a, char b) { return (a >= 'A' && a <= 'Z' ? a - 'A' + 'a' : a) == b; });
     std::string_view value(found.end(), header.end());
     value.remove_prefix(std::min(value.find_first_not_of(" \t"), value.size()));
-    return leadingNumber<std::uint16_t>(value);
+    return leadingInteger<std::uint16_t>(value).value_or(0);
 }
 
 // version:u8 commandOrStatus:u8 0:u8 addressType:u8 address port:u16
@@ -165,7 +157,7 @@ ProxyPreamble::Size ProxyPreamble::readProxyV1(std::string_view text) {
         return text.size() < kMaxProxyV1Line ? Size(0) : std::nullopt;
     }
     const std::string_view family = preambleWord(text, 1);
-    const auto port = leadingNumber<std::uint16_t>(preambleWord(text, 4));
+    const auto port = leadingInteger<std::uint16_t>(preambleWord(text, 4)).value_or(0);
     if (family != "TCP4" && family != "TCP6" && family != "UNKNOWN") {
         return std::nullopt;
     }
@@ -269,7 +261,7 @@ ProxyPreamble::Size ProxyPreamble::readHttpReply(std::string_view text) {
     if (size == 0) {
         return 0;
     }
-    const auto status = leadingNumber<std::uint16_t>(preambleWord(text, 1));
+    const auto status = leadingInteger<std::uint16_t>(preambleWord(text, 1)).value_or(0);
     m_info.failure.clear();
     if (status / 100 != 2) {
         m_info.failure = "the proxy rejected HTTP CONNECT with status " + std::to_string(status);

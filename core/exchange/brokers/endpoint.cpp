@@ -1,7 +1,8 @@
 #include "core/exchange/brokers/endpoint.h"
 
+#include "core/base/strings/parse_integer.h"
+
 #include <algorithm>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -39,14 +40,12 @@ Result<Endpoint> Endpoint::parse(std::string_view text) {
         host = host.substr(1, host.size() - 2);
     }
     const bool hasInnerColon = host.find(':') != std::string_view::npos;
-    unsigned port = 0;
-    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), port);
-    const bool goodPort = error == std::errc() && end == digits.data() + digits.size() && port >= 1 && port <= 65535;
-    if (host.empty() || hasInnerColon != bracketed || !goodPort ||
+    const auto port = parseInteger<std::uint16_t>(digits).value_or(0);
+    if (host.empty() || hasInnerColon != bracketed || port == 0 ||
         host.find_first_of(" \t/[]") != std::string_view::npos) {
         return notAnEndpoint(text);
     }
-    return Endpoint{std::string(host), static_cast<std::uint16_t>(port)};
+    return Endpoint{std::string(host), port};
 }
 
 Result<std::vector<Endpoint>> Endpoint::parseList(std::string_view text) {

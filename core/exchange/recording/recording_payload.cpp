@@ -1,11 +1,11 @@
 #include "core/exchange/recording/recording_payload.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/exchange/exchange_annotation.h"
 #include "core/exchange/recording/recording_fields.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -254,8 +254,7 @@ std::uint64_t readNotes(RecordingFields& fields, RecordedExchange& recorded) {
         if (note.code == kTopicNamesCode) {
             readTopicNames(note.arguments, recorded.topicNames);
         } else if (note.code == kSeriesCode && !note.arguments.empty()) {
-            const std::string& digits = note.arguments.front();
-            std::from_chars(digits.data(), digits.data() + digits.size(), series);
+            series = leadingInteger<std::uint64_t>(note.arguments.front()).value_or(series);
         } else {
             recorded.exchange.notes.push_back({static_cast<Severity>(severity), messageIdOf(note.code),
                                                argumentsOfMessage(note), note.span, note.path});

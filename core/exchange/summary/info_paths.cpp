@@ -1,9 +1,9 @@
 #include "core/exchange/summary/info_paths.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/exchange/summary/node_cursor.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace brokerscope {
@@ -26,11 +26,8 @@ InfoPaths::Step InfoPaths::parseStep(std::string_view text) {
     const std::string_view brackets = text.substr(step.name.size());
     if (const std::size_t mark = brackets.find_first_of(kInfoRelations); mark != std::string_view::npos) {
         const std::string_view literal = brackets.substr(mark + 1, brackets.size() - mark - 2);
-        std::int64_t integer = 0;
-        const auto [end, error] = std::from_chars(literal.data(), literal.data() + literal.size(), integer);
-        const bool isInteger = error == std::errc() && end == literal.data() + literal.size();
-        step.condition = Condition{brackets.substr(1, mark - 1), brackets[mark], literal,
-                                   isInteger ? std::optional(integer) : std::nullopt};
+        step.condition =
+            Condition{brackets.substr(1, mark - 1), brackets[mark], literal, parseInteger<std::int64_t>(literal)};
     }
     return step;
 }

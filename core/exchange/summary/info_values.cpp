@@ -1,13 +1,13 @@
 #include "core/exchange/summary/info_values.h"
 
 #include "core/base/saturated.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/exchange/summary/message_entities.h"
 #include "core/exchange/summary/node_cursor.h"
 #include "core/value/overlay_values.h"
 
 #include <algorithm>
 #include <bit>
-#include <charconv>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -51,8 +51,7 @@ std::vector<std::string> InfoValues::texts(std::string (*text)(const NodeRef&)) 
 
 bool InfoValues::holds(char relation, std::string_view literal) const {
     if (relation == '>' || relation == '<') {
-        std::int64_t limit = 0;
-        std::from_chars(literal.data(), literal.data() + literal.size(), limit);
+        const auto limit = leadingInteger<std::int64_t>(literal).value_or(0);
         return relation == '>' ? max > limit : min < limit;
     }
     const bool isEqual = literal.empty() ? count == 0 : first.size() == 1 && infoText(first.front()) == literal;

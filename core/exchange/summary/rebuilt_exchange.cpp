@@ -1,9 +1,9 @@
 #include "core/exchange/summary/rebuilt_exchange.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/codec/frame_size.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -22,10 +22,7 @@ struct RebuiltArgument {
 };
 
 std::uint64_t numberArgument(const Diagnostic& note, std::size_t position) {
-    const std::string& digits = note.arguments[position];
-    std::uint64_t number = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), number);
-    return number;
+    return parseInteger<std::uint64_t>(note.arguments[position]).value_or(0);
 }
 
 LoggedMessage messageArguments(const Diagnostic& note, std::size_t first) {

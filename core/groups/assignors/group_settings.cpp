@@ -1,12 +1,12 @@
 #include "core/groups/assignors/group_settings.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/config_resources.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -16,10 +16,11 @@ constexpr std::array kBrokerSettings{group_setting::kMigrationPolicy, group_sett
                                      group_setting::kProtocols, group_setting::kDefaultDeliveryLimit};
 
 std::optional<std::int64_t> settingNumber(const std::string& text) {
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc() && end == text.data() + text.size() && number > 0 ? std::optional(number)
-                                                                                  : std::nullopt;
+    const auto number = parseInteger<std::int64_t>(text);
+    if (number.value_or(0) <= 0) {
+        return std::nullopt;
+    }
+    return number;
 }
 
 // A feature that is supported but not finalized is at level 0.

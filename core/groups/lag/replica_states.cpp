@@ -1,13 +1,13 @@
 #include "core/groups/lag/replica_states.h"
 #include <fmt/format.h>
 
+#include "core/base/strings/parse_integer.h"
 #include "core/exchange/brokers/coordinator_errors.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/groups/lag/lag_status.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/storage/consumer_offsets/group_type.h"
 #include <algorithm>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -38,8 +38,8 @@ void ReplicaStates::take(const SchemaRegistry& registry, const Exchange& exchang
             const std::string topic = textField(result, "resourceName").value_or("");
             if ((topic == kOffsetsTopic || m_shrunk.contains(topic)) && textField(config, "name") == kMinIsrSetting) {
                 const std::string value = textField(config, "value").value_or("");
-                std::from_chars(value.data(), value.data() + value.size(),
-                                topic == kOffsetsTopic ? m_minInSync : m_shrunk[topic].minInSync);
+                std::int32_t& minInSync = topic == kOffsetsTopic ? m_minInSync : m_shrunk[topic].minInSync;
+                minInSync = leadingInteger<std::int32_t>(value).value_or(minInSync);
             }
         }
     }

@@ -3,11 +3,11 @@
 #include "core/base/files/text_decoder.h"
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/csv_cells.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_conversion.h"
 #include "core/base/strings/text_scan.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -25,32 +25,27 @@ constexpr std::size_t kOffsetColumns = 3;  // without the group
 class OffsetRows {
 public:
     std::string add(const std::string& topic, const std::string& partition, const std::optional<std::string>& offset) {
-        std::pair<std::string, std::int32_t> key{topic, 0};
-        std::int64_t number = -1;
+        const auto index = parseDigits<std::int32_t>(partition);
+        const auto number = parseDigits<std::int64_t>(offset.value_or(""));
         if (topic.empty()) {
             return "the topic is missing";
         }
-        if (!readDigits(partition, key.second)) {
+        if (!index) {
             return fmt::format("the partition \"{}\" must consist of digits only",
                                leadingCharacters(partition, kMaxQuotedCellBytes));
         }
-        if (offset && !readDigits(*offset, number)) {
+        if (offset && !number) {
             return fmt::format("the offset \"{}\" must consist of digits only",
                                leadingCharacters(*offset, kMaxQuotedCellBytes));
         }
-        if (const auto [entry, isNew] = offsets.emplace(key, number); !isNew && entry->second != number) {
-            return fmt::format("{}-{} already has another offset", topic, key.second);
+        const auto [entry, isNew] = offsets.emplace(std::pair(topic, *index), number.value_or(-1));
+        if (!isNew && entry->second != number.value_or(-1)) {
+            return fmt::format("{}-{} already has another offset", topic, *index);
         }
         return {};
     }
 
     FileOffsets offsets;
-
-private:
-    static bool readDigits(const std::string& text, auto& number) {
-        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-        return error == std::errc() && end == text.data() + text.size() && !text.starts_with('-');
-    }
 };
 
 std::unexpected<Error> offsetFileError(std::size_t line, const std::string& problem) {

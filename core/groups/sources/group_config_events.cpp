@@ -1,12 +1,12 @@
 #include "core/groups/sources/group_config_events.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/groups/events/event_list.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/definitions/config_resources.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -24,10 +24,8 @@ constexpr std::array<std::pair<SessionLength GroupSessions::*, std::int32_t Sess
 
 // Values of configurations are texts. Nothing: no number above 0.
 std::optional<std::int32_t> settingOf(const std::string& text) {
-    std::int32_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool isNumber = error == std::errc() && end == text.data() + text.size();
-    return isNumber && number > 0 ? std::optional(number) : std::nullopt;
+    const auto number = parseInteger<std::int32_t>(text);
+    return number > 0 ? number : std::nullopt;
 }
 
 // Nothing: the answer has none of the settings.

@@ -1,5 +1,6 @@
 #include "core/investigation/detectors/added_partitions.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/capture/log_lines/keyed_values.h"
 
 #include <algorithm>
@@ -61,7 +62,8 @@ bool reportLoggedStart(const TimelineSnapshot& timeline, const PartitionLane& la
             continue;
         }
         const std::string_view rest = std::string_view(incident.details).substr(prefix.size());
-        if (const std::int64_t offset = logNumber(rest.substr(0, rest.find(':'))).value_or(0); offset > 0) {
+        if (const std::int64_t offset = parseInteger<std::int64_t>(rest.substr(0, rest.find(':'))).value_or(0);
+            offset > 0) {
             tallies.hit("RECORDS_SKIPPED/newPartition", {{}, timeline.group, lane.topic},
                         {.timeMs = incident.timeMs,
                          .evidence = {},

@@ -1,5 +1,6 @@
 #include "core/investigation/text_logs/describe_table.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/shell_word.h"
 #include "core/base/strings/utf8.h"
 #include "core/groups/events/undated_time.h"
@@ -142,9 +143,9 @@ bool DescribeTableReader::addRow(std::string_view line, const LogPlace& place) {
         return column < std::min(m_columns.size(), cells.size()) && cells[column] != "-" ? cells[column]
                                                                                          : std::string();
     };
-    const std::int64_t partition = logNumber(cell("PARTITION")).value_or(-1);
-    const std::int64_t committed = logNumber(cell("CURRENT-OFFSET")).value_or(-1);
-    const std::int64_t logEnd = logNumber(cell("LOG-END-OFFSET")).value_or(-1);
+    const std::int64_t partition = parseInteger<std::int64_t>(cell("PARTITION")).value_or(-1);
+    const std::int64_t committed = parseInteger<std::int64_t>(cell("CURRENT-OFFSET")).value_or(-1);
+    const std::int64_t logEnd = parseInteger<std::int64_t>(cell("LOG-END-OFFSET")).value_or(-1);
     if (partition < 0 || partition > kMaxTablePartition || std::max(committed, logEnd) < 0) {
         return false;
     }

@@ -1,6 +1,7 @@
 #include "core/investigation/text_logs/error_wording.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/shell_word.h"
 #include "core/base/strings/text_template.h"
 #include "core/schema/schema_registry.h"
@@ -102,7 +103,7 @@ std::string valueOfError(const LogEntry& error, LogField field) {
 
 std::optional<TopicRecordPlace> recordOfError(const LogEntry& error) {
     const TopicRecordPlace record{error.text(LogField::Topic), error.number(LogField::Partition),
-                                  logNumber(error.text(LogField::Offset)).value_or(-1)};
+                                  parseInteger<std::int64_t>(error.text(LogField::Offset)).value_or(-1)};
     return !record.topic.empty() && record.partition >= 0 && record.offset >= 0 ? std::optional(record) : std::nullopt;
 }
 

@@ -1,4 +1,5 @@
 #include "core/investigation/text_logs/log_entry.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/utf8.h"
 #include "core/capture/log_lines/log_secrets.h"
 
@@ -11,7 +12,7 @@ constexpr std::int64_t kMaxLoggedNumber = 2'000'000'000;
 constexpr std::size_t kMaxReasonBytes = 200;
 
 std::int32_t boundedLogNumber(std::string_view text) {
-    const std::int64_t number = logNumber(text).value_or(-1);
+    const std::int64_t number = parseInteger<std::int64_t>(text).value_or(-1);
     return number < 0 || number > kMaxLoggedNumber ? -1 : static_cast<std::int32_t>(number);
 }
 

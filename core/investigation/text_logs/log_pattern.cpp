@@ -1,6 +1,7 @@
 #include "core/investigation/text_logs/log_pattern.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 
 #include <algorithm>
 #include <array>
@@ -56,7 +57,7 @@ std::string_view trailingValue(LogField field, std::string_view rest) {
 
 bool fitsField(const LogCapture& capture) {
     if (capture.field <= LogField::Handle) {
-        return logNumber(capture.text).has_value();
+        return parseInteger<std::int64_t>(capture.text).has_value();
     }
     return capture.field >= LogField::Members ||
            (capture.text.size() <= kMaxLogNameBytes &&

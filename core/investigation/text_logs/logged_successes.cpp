@@ -1,5 +1,7 @@
 #include "core/investigation/text_logs/logged_successes.h"
 
+#include "core/base/strings/parse_integer.h"
+
 #include <algorithm>
 
 namespace brokerscope {
@@ -24,7 +26,7 @@ LoggedSuccesses::LoggedSuccesses(const std::vector<LogEntry>& entries) {
         } else if (entry.fact == LogFact::Serving) {
             add("started");
         } else if (entry.fact == LogFact::Error &&
-                   logNumber(entry.text(LogField::DurationMs)) >= kMinWorkingConnectionMs) {
+                   parseInteger<std::int64_t>(entry.text(LogField::DurationMs)) >= kMinWorkingConnectionMs) {
             add("ended " + brokerOfEntry(entry));
         }
     }

@@ -1,9 +1,9 @@
 #include "core/net/cluster/auto_target.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/schema/overlays.h"
 #include "core/value/overlay_values.h"
 
-#include <charconv>
 #include <optional>
 
 namespace brokerscope {
@@ -25,12 +25,7 @@ std::optional<std::string> firstText(const ReadOverlayValues& read, const std::s
 }
 
 std::optional<std::int32_t> firstNumber(const ReadOverlayValues& read, const std::string& path) {
-    const auto text = firstText(read, path);
-    std::int32_t number = 0;
-    if (!text || std::from_chars(text->data(), text->data() + text->size(), number).ec != std::errc()) {
-        return std::nullopt;
-    }
-    return number;
+    return leadingInteger<std::int32_t>(firstText(read, path).value_or(""));
 }
 
 RequestTarget coordinatorTarget(TargetKind kind, std::optional<std::string> key) {

@@ -1,6 +1,6 @@
 #include "core/net/cluster/request_target.h"
 
-#include <charconv>
+#include "core/base/strings/parse_integer.h"
 
 namespace brokerscope {
 
@@ -13,8 +13,8 @@ Result<RequestTarget> RequestTarget::parse(std::string_view text) {
         target.kind = text == "any" ? TargetKind::Any : TargetKind::Controller;
         return target;
     }
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), target.brokerId);
-    if (error == std::errc() && end == text.data() + text.size() && target.brokerId >= 0) {
+    if (const auto id = parseDigits<std::int32_t>(text)) {
+        target.brokerId = *id;
         target.kind = TargetKind::Broker;
         return target;
     }

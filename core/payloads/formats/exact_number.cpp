@@ -1,9 +1,10 @@
 #include "core/payloads/formats/exact_number.h"
 
+#include "core/base/strings/parse_integer.h"
+
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <charconv>
 #include <cmath>
 #include <cstdlib>
 #include <fmt/format.h>
@@ -78,12 +79,11 @@ std::optional<ExactNumber> ExactNumber::parse(std::string_view text) {
     if (const std::size_t mark = text.find_first_of("eE"); mark != std::string_view::npos) {
         std::string_view digits = text.substr(mark + 1);
         const bool isNegative = removeSign(digits);
-        std::int32_t exponent = 0;
-        if (!isDigitString(digits) ||
-            std::from_chars(digits.data(), digits.data() + digits.size(), exponent).ec != std::errc()) {
+        const auto exponent = parseDigits<std::int32_t>(digits);
+        if (!exponent) {
             return std::nullopt;
         }
-        number.m_exponent = isNegative ? -exponent : exponent;
+        number.m_exponent = isNegative ? -*exponent : *exponent;
         text = text.substr(0, mark);
     }
     number.m_digits = text;
@@ -118,12 +118,13 @@ std::optional<std::string> ExactNumber::unscaled(std::int64_t scale, std::size_t
 
 std::optional<std::uint64_t> ExactNumber::magnitude() const {
     const auto digits = unscaled(0, std::numeric_limits<std::uint64_t>::digits10 + 1);
-    std::uint64_t value = 0;
-    if (!digits ||
-        std::from_chars(digits->data(), digits->data() + digits->size(), value).ec == std::errc::result_out_of_range) {
+    if (!digits) {
         return std::nullopt;
     }
-    return value;
+    if (digits->empty()) {
+        return 0;
+    }
+    return parseInteger<std::uint64_t>(*digits);
 }
 
 std::optional<std::int64_t> ExactNumber::toInt64() const {

@@ -1,10 +1,10 @@
 #include "core/payloads/formats/json_line_reader.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/utf8.h"
 #include "core/payloads/formats/json_walker.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -91,9 +91,8 @@ bool JsonLineReader::convertScalar(const PayloadNode& node, JsonValue& value) co
         default:
             break;
     }
-    const char* end = token.data() + token.size();
-    const auto integer = std::from_chars(token.data(), end, reusedContent<std::int64_t>(value));
-    if (integer.ec == std::errc() && integer.ptr == end) {
+    if (const auto integer = parseInteger<std::int64_t>(token)) {
+        value.data = *integer;
         return true;
     }
     return parseJson(token, m_limits)

@@ -1,6 +1,7 @@
 #include "core/payloads/formats/logical_text.h"
 
 #include "core/base/strings/base64.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/utc_time.h"
 #include "core/base/strings/written_time.h"
 #include "core/payloads/formats/exact_number.h"
@@ -121,7 +122,7 @@ std::optional<ExactTime> parseExactTime(std::string text, int digits) {
         return std::nullopt;
     }
     return ExactTime{.seconds = time->fromMs / 1000,
-                     .fraction = std::stoll('0' + fraction),
+                     .fraction = parseInteger<std::int64_t>(fraction).value_or(0),
                      .hasDate = !time->isOfAnyDay,
                      .hasZone = text.find_first_of("+-ZzU", kDateLength) != std::string::npos};
 }

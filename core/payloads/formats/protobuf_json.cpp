@@ -1,12 +1,12 @@
 #include "core/payloads/formats/protobuf_json.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/payloads/formats/json_walker.h"
 #include "core/payloads/formats/logical_text.h"
 #include "core/payloads/formats/protobuf_scalars.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <google/protobuf/descriptor.h>
 #include <map>
@@ -183,10 +183,7 @@ private:
     }
 
     std::int64_t numberOf(const Nodes& occurrences) const {
-        const std::string text = textOf(occurrences);
-        std::int64_t number = 0;
-        std::from_chars(text.data(), text.data() + text.size(), number);
-        return number;
+        return leadingInteger<std::int64_t>(textOf(occurrences)).value_or(0);
     }
 
     bool time(bool isDuration, std::int64_t seconds, std::int64_t nanos) {

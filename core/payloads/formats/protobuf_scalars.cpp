@@ -1,5 +1,6 @@
 #include "core/payloads/formats/protobuf_scalars.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_conversion.h"
 #include "core/payloads/formats/exact_number.h"
 #include "core/payloads/formats/logical_text.h"
@@ -125,8 +126,8 @@ std::optional<ProtobufTime> protobufDuration(const JsonValue& value) {
         return std::nullopt;
     }
     const std::string padded = fmt::format("{:0>{}}", *digits, kSecondDigits + kNanoDigits);
-    const std::int64_t seconds = std::stoll(padded.substr(0, kSecondDigits));
-    const std::int64_t nanos = std::stoll(padded.substr(kSecondDigits));
+    const std::int64_t seconds = parseInteger<std::int64_t>(padded.substr(0, kSecondDigits)).value_or(0);
+    const std::int64_t nanos = parseInteger<std::int64_t>(padded.substr(kSecondDigits)).value_or(0);
     if (seconds > kMaxSeconds) {
         return std::nullopt;
     }

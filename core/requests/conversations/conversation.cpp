@@ -1,5 +1,6 @@
 #include "core/requests/conversations/conversation.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/records/batch_header.h"
 #include "core/records/batch_iterator.h"
@@ -9,7 +10,6 @@
 #include "core/value/json_writer.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -103,9 +103,8 @@ bool Conversation::isEqual(std::string_view subject, std::string_view alternativ
     if (first.starts_with("{{")) {
         expected = value(std::string(first.substr(2, first.find('}') - 2)));
     }
-    if (std::int64_t number = 0; first.ends_with("+1")) {
-        std::from_chars(expected.data(), expected.data() + expected.size(), number);
-        expected = std::to_string(number + 1);
+    if (first.ends_with("+1")) {
+        expected = std::to_string(leadingInteger<std::int64_t>(expected).value_or(0) + 1);
     }
     return actual == expected ||
            (first.size() < alternatives.size() && isEqual(subject, alternatives.substr(first.size() + 1), turn));

@@ -1,6 +1,7 @@
 #include "core/requests/files/pasted_request.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/uuid.h"
 #include "core/codec/decoder.h"
 #include "core/codec/frame_size.h"
@@ -11,7 +12,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <set>
@@ -98,11 +98,7 @@ public:
         if (part == nullptr) {
             return otherwise;
         }
-        std::int16_t value = -1;
-        const std::string_view digits = m_json.textOf(*part);
-        return std::from_chars(digits.data(), digits.data() + digits.size(), value).ptr == digits.data() + digits.size()
-                   ? value
-                   : std::int16_t{-1};
+        return parseInteger<std::int16_t>(m_json.textOf(*part)).value_or(-1);
     }
 
     bool isAllForeign() const { return m_known == 0 && !m_remarks.empty(); }

@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/nearest_name.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/requests/assertions/expectation_parser.h"
 #include "core/requests/files/header_draft.h"
 #include "core/requests/files/variable_text.h"
@@ -15,7 +16,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <fmt/format.h>
 #include <regex>
 
@@ -56,13 +56,6 @@ namespace {
 constexpr std::string_view kHeaderFieldKeys = "header.";
 constexpr std::size_t kApiKeyEnd = 6;   // of a frame: size prefix, API key
 constexpr std::size_t kVersionEnd = 8;  // and version
-
-std::optional<std::int16_t> versionNumber(std::string_view text) {
-    std::int16_t version = 0;
-    const char* end = text.data() + text.size();
-    const auto [at, error] = std::from_chars(text.data(), end, version);
-    return error == std::errc() && at == end ? std::optional(version) : std::nullopt;
-}
 
 std::string trimmed(std::string_view text) {
     const std::size_t first = std::min(text.find_first_not_of(" \t"), text.size());
@@ -295,7 +288,7 @@ Result<void> RequestHeaders::readVersion(const std::string& value) {
     if (equalIgnoringCase(value, "highest")) {
         return {};
     }
-    m_plan.version = versionNumber(value);
+    m_plan.version = parseInteger<std::int16_t>(value);
     if (!m_plan.version) {
         return failure(MessageId::InvalidValue, {"version", value, "a version or \"highest\""});
     }
@@ -303,7 +296,7 @@ Result<void> RequestHeaders::readVersion(const std::string& value) {
 }
 
 Result<void> RequestHeaders::readHeaderVersion(const std::string& value) {
-    const auto version = versionNumber(value);
+    const auto version = parseInteger<std::int16_t>(value);
     if (!version) {
         return failure(MessageId::InvalidValue, {"header.version", value, "a version"});
     }
@@ -435,7 +428,7 @@ Result<void> RequestHeaders::readWhen(const std::string& value) {
     }
     const std::string actual = trimmed(value.substr(0, at));
     const std::string wanted = trimmed(value.substr(at + kEquals.size()));
-    const auto code = versionNumber(actual);
+    const auto code = parseInteger<std::int16_t>(actual);
     const ErrorCodeInfo* error = code ? m_context.registry->errorCode(*code) : nullptr;
     if (wanted != actual && wanted != '"' + actual + '"' && (error == nullptr || wanted != error->name)) {
         // Not the value, which may be a secret.

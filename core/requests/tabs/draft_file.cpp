@@ -1,12 +1,12 @@
 #include "core/requests/tabs/draft_file.h"
 
 #include "core/base/hex.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/records/writing/editable_body.h"
 #include "core/schema/message_side.h"
 #include "core/value/draft_json.h"
 #include "core/value/json_reader.h"
 
-#include <charconv>
 #include <fmt/format.h>
 #include <fstream>
 
@@ -30,12 +30,9 @@ std::string lineOfDraft(const ComposedRequest& draft) {
 Result<ComposedRequest> draftOfLine(const CommentedJson& line, const SchemaRegistry& registry) {
     const auto member = [&line](std::string_view name) { return line.textOf(line.nearestPart(name)); };
     ComposedRequest draft;
-    std::int16_t headerVersion = -1;
-    for (const auto& [digits, number] : {std::pair{member("apiKey"), &draft.apiKey},
-                                         {member("version"), &draft.version},
-                                         {member("headerVersion"), &headerVersion}}) {
-        std::from_chars(digits.data(), digits.data() + digits.size(), *number);
-    }
+    draft.apiKey = leadingInteger<std::int16_t>(member("apiKey")).value_or(draft.apiKey);
+    draft.version = leadingInteger<std::int16_t>(member("version")).value_or(draft.version);
+    const auto headerVersion = leadingInteger<std::int16_t>(member("headerVersion")).value_or(-1);
     const bool isResponse = &line.nearestPart("response") != &line.nearestPart("");
     const MessageType type = isResponse ? MessageType::Response : MessageType::Request;
     const MessageSide side(registry, type);

@@ -2,12 +2,12 @@
 
 #include "core/base/files/output_file.h"
 #include "core/base/strings/base64.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/requests/tabs/draft_file.h"
 #include "core/requests/tabs/tab_secrets.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <fstream>
@@ -20,10 +20,7 @@ namespace {
 constexpr std::int64_t kTabFileFormat = 1;
 
 std::int64_t tabNumber(const CommentedJson& line, std::string_view name) {
-    const auto digits = line.textOf(line.nearestPart(name));
-    std::int64_t number = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), number);
-    return number;
+    return leadingInteger<std::int64_t>(line.textOf(line.nearestPart(name))).value_or(0);
 }
 
 struct TabLines {

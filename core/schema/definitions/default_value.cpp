@@ -1,9 +1,9 @@
 #include "core/schema/definitions/default_value.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/real_number.h"
 #include "core/base/strings/uuid.h"
 
-#include <charconv>
 #include <fmt/format.h>
 #include <limits>
 
@@ -52,14 +52,12 @@ std::optional<std::int64_t> parseInteger(std::string_view text) {
     text.remove_prefix(negative ? 1 : 0);
     const bool hexadecimal = text.starts_with("0x") || text.starts_with("0X");
     text.remove_prefix(hexadecimal ? 2 : 0);
-    std::uint64_t magnitude = 0;
-    const auto [end, status] =
-        std::from_chars(text.data(), text.data() + text.size(), magnitude, hexadecimal ? 16 : 10);
+    const auto magnitude = parseInteger<std::uint64_t>(text, hexadecimal ? kHexBase : kDecimalBase);
     const std::uint64_t greatest = std::uint64_t{std::numeric_limits<std::int64_t>::max()} + (negative ? 1 : 0);
-    if (status != std::errc{} || end != text.data() + text.size() || magnitude > greatest) {
+    if (!magnitude || *magnitude > greatest) {
         return std::nullopt;
     }
-    return static_cast<std::int64_t>(negative ? 0 - magnitude : magnitude);
+    return static_cast<std::int64_t>(negative ? 0 - *magnitude : *magnitude);
 }
 
 std::optional<std::string> whyDefaultDoesNotFit(const FieldSpec& field, const VersionRange& validVersions) {

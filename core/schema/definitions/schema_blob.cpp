@@ -1,7 +1,8 @@
 #include "core/schema/definitions/schema_blob.h"
 
+#include "core/base/strings/parse_integer.h"
+
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <set>
 
@@ -28,13 +29,6 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
     }
 }
 
-template <typename T>
-std::optional<T> numberOf(std::string_view text) {
-    T number = 0;
-    const auto [end, status] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return status == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
-
 // schemas/<release>/<component>/<Name>.json
 void readOrigin(std::string_view path, DefinitionHead& head) {
     const auto folders = split(path, '/');
@@ -46,7 +40,7 @@ void readOrigin(std::string_view path, DefinitionHead& head) {
 
 bool readHead(const std::vector<std::string_view>& cells, DefinitionHead& head) {
     const auto type = messageTypeByName(cells[4]);
-    const auto apiKey = cells[6] == "-" ? std::optional<std::int16_t>{} : numberOf<std::int16_t>(cells[6]);
+    const auto apiKey = cells[6] == "-" ? std::optional<std::int16_t>{} : parseInteger<std::int16_t>(cells[6]);
     const auto valid = VersionRange::parse(cells[7]);
     const auto flexible = VersionRange::parse(cells[8]);
     if (!type || !valid || !flexible || apiKey.has_value() == (cells[6] == "-")) {
@@ -69,7 +63,7 @@ bool readHead(const std::vector<std::string_view>& cells, DefinitionHead& head) 
 std::vector<int> releaseNumbers(std::string_view release) {
     std::vector<int> numbers;
     for (const std::string_view part : split(release, '.')) {
-        numbers.push_back(numberOf<int>(part).value_or(0));
+        numbers.push_back(parseInteger<int>(part).value_or(0));
     }
     return numbers;
 }
@@ -82,8 +76,8 @@ bool SchemaBlob::readLine(std::string_view line, std::string_view data) {
     if (!isDefinition && !(cells.size() == 4 && cells[0] == "text")) {
         return false;
     }
-    const auto offset = numberOf<std::size_t>(cells[2]);
-    const auto size = numberOf<std::size_t>(cells[3]);
+    const auto offset = parseInteger<std::size_t>(cells[2]);
+    const auto size = parseInteger<std::size_t>(cells[3]);
     if (!offset || !size || *offset > data.size() || *size > data.size() - *offset) {
         return false;
     }

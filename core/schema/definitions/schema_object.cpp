@@ -2,11 +2,11 @@
 
 #include "core/base/bytes.h"
 #include "core/base/strings/json_fault.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/utf8.h"
 #include "core/schema/definitions/schema_fault.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -121,10 +121,8 @@ std::optional<std::int64_t> SchemaObject::number(std::string_view key, std::int6
         return std::nullopt;
     }
     const std::string written = value->is_string() ? value->get<std::string>() : quotedJson(*value);
-    std::int64_t number = 0;
-    const auto [end, status] = std::from_chars(written.data(), written.data() + written.size(), number);
-    const bool whole = status == std::errc{} && end == written.data() + written.size();
-    if (!whole || number < 0 || number > greatest) {
+    const auto number = parseInteger<std::int64_t>(written).value_or(-1);
+    if (number < 0 || number > greatest) {
         refuse(key, fmt::format("{} is not a number from 0 to {}", quotedJson(*value), greatest));
     }
     return number;

@@ -1,11 +1,11 @@
 #include "core/storage/cluster_metadata/metadata_facts.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/storage/cluster_metadata/metadata_changes.h"
 #include "core/storage/consumer_offsets/fact_list.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <iterator>
 
 namespace brokerscope {
@@ -74,9 +74,7 @@ Facts topicFacts(const MetadataImage& image, const StateObjectId& id) {
 }
 
 const NodeImage* nodeOf(const std::map<std::int32_t, NodeImage>& nodes, const std::string& id) {
-    std::int32_t number = -1;
-    std::from_chars(id.data(), id.data() + id.size(), number);
-    const auto found = nodes.find(number);
+    const auto found = nodes.find(leadingInteger<std::int32_t>(id).value_or(-1));
     return found == nodes.end() ? nullptr : &found->second;
 }
 

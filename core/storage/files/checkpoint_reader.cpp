@@ -1,5 +1,7 @@
 #include "core/storage/files/checkpoint_reader.h"
 
+#include "core/base/strings/parse_integer.h"
+
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
@@ -59,7 +61,7 @@ CheckpointReader::CheckpointReader(LogFileKind kind, ByteBuffer text, const Limi
 
 std::optional<std::int64_t> CheckpointReader::readHead(std::string_view name, TextLine& line) {
     const bool isThere = m_lines.next(line);
-    const auto number = wholeNumber(line.text);
+    const auto number = parseInteger<std::int64_t>(line.text);
     if (number) {
         m_facts.push_back({name, *number});
     } else {
@@ -102,7 +104,7 @@ bool CheckpointReader::readLine(LogFileEntry& entry, const TextLine& line) {
     entry.remarks.clear();
     for (std::size_t i = 0; i < count; ++i) {
         const Column& column = m_columns[i];
-        const auto number = wholeNumber(words[i].text);
+        const auto number = parseInteger<std::int64_t>(words[i].text);
         if (column.isNumber && !number) {
             addRemark(line.fault(words[i].at, fmt::format("{} \"{}\" is not a number", column.name, words[i].text)));
             return false;
@@ -129,7 +131,8 @@ void CheckpointReader::checkOrder(LogFileEntry& entry) {
 CheckpointGuess guessCheckpoint(std::string_view text) {
     TextLines lines(text);
     TextLine line;
-    if (!lines.next(line) || wholeNumber(line.text) != kVersion || !lines.next(line) || !wholeNumber(line.text)) {
+    if (!lines.next(line) || parseInteger<std::int64_t>(line.text) != kVersion || !lines.next(line) ||
+        !parseInteger<std::int64_t>(line.text)) {
         return {};
     }
     CheckpointGuess guess{true, LogFileKind::Unknown};

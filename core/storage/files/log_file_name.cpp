@@ -1,10 +1,10 @@
 #include "core/storage/files/log_file_name.h"
 
 #include "core/base/files/file_signature.h"
+#include "core/base/strings/parse_integer.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -65,15 +65,6 @@ constexpr std::array kEndings{
 constexpr std::array<std::string_view, 5> kSuffixes{"deleted", "cleaned", "swap", "tmp", "part"};
 constexpr std::array<std::string_view, 3> kFolderSuffixes{"delete", "future", "stray"};
 
-// Nothing but digits that fit.
-template <typename Number>
-std::optional<Number> numberOf(std::string_view text) {
-    Number number = 0;
-    const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool isWhole = !text.empty() && fault == std::errc() && end == text.data() + text.size() && text[0] != '-';
-    return isWhole ? std::optional(number) : std::nullopt;
-}
-
 // Tiered storage appends "-" and a segment or topic id: 22 base64 characters, of which the last holds two bits.
 std::string_view withoutTieredId(std::string_view name) {
     constexpr std::size_t kSuffixLength = 23;
@@ -117,10 +108,10 @@ LogFileName readLogFileName(std::string_view name) {
         std::string_view stem = withoutTieredId(name.substr(0, name.size() - ending.name.size()));
         if (const std::size_t dash = stem.find('-');
             found.kind == LogFileKind::MetadataSnapshot && dash != std::string_view::npos) {
-            found.epoch = numberOf<std::int32_t>(stem.substr(dash + 1));
+            found.epoch = parseDigits<std::int32_t>(stem.substr(dash + 1));
             stem = stem.substr(0, dash);
         }
-        found.offset = numberOf<std::int64_t>(stem);
+        found.offset = parseDigits<std::int64_t>(stem);
     }
     return found;
 }
@@ -141,7 +132,7 @@ std::optional<PartitionName> readPartitionName(std::string_view name) {
     if (dash == std::string_view::npos || dash == 0) {
         return std::nullopt;
     }
-    const auto partition = numberOf<std::int32_t>(name.substr(dash + 1));
+    const auto partition = parseDigits<std::int32_t>(name.substr(dash + 1));
     const bool isTopic = std::all_of(name.begin(), name.begin() + static_cast<std::ptrdiff_t>(dash), [](char c) {
         return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' || c == '_' ||
                c == '-';

@@ -1,5 +1,6 @@
 #include "core/storage/files/properties_text.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/properties.h"
 #include "core/base/strings/uuid.h"
 #include "core/storage/files/single_entry.h"
@@ -55,7 +56,7 @@ public:
         const auto rule = std::find_if(m_rules.begin(), m_rules.end(), [&](const KeyRule& r) { return r.key == key; });
         const Shape shape = rule == m_rules.end() ? Shape::Text : rule->shape;
         EntryValue kept = value;
-        if (const auto number = wholeNumber(value); shape == Shape::Number && number) {
+        if (const auto number = parseInteger<std::int64_t>(value); shape == Shape::Number && number) {
             kept = *number;
         } else if (shape == Shape::Number) {
             m_out.remark(line.fault(property.valueColumn, fmt::format("{} \"{}\" is not a number", key, value)));

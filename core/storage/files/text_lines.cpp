@@ -1,7 +1,6 @@
 #include "core/storage/files/text_lines.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace brokerscope {
 
@@ -26,13 +25,6 @@ bool TextLines::next(TextLine& line) {
     }
     m_at = std::min(end + 1, m_text.size());
     return true;
-}
-
-std::optional<std::int64_t> wholeNumber(std::string_view text) {
-    std::int64_t number = 0;
-    const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool isWhole = !text.empty() && fault == std::errc() && end == text.data() + text.size();
-    return isWhole ? std::optional(number) : std::nullopt;
 }
 
 }  // namespace brokerscope

@@ -34,7 +34,4 @@ private:
     std::uint64_t m_number = 0;
 };
 
-// A decimal number that is the whole text and fits.
-std::optional<std::int64_t> wholeNumber(std::string_view text);
-
 }  // namespace brokerscope

@@ -1,22 +1,16 @@
 #include "core/text/exchanges/table_rows.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/schema/definitions/default_value.h"
 #include "core/text/formats/csv_text.h"
 #include "core/value/named_numbers.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 namespace brokerscope {
 
 namespace {
-
-std::optional<std::int64_t> integerInCell(const std::string& text) {
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
 
 class TableRowSource : public FieldSource {
 public:
@@ -64,7 +58,7 @@ RowSortKey rowSortKey(const NodeRef& cell, const CellText& text) {
         return cell.node().real;
     }
     std::string value = text.value(cell);
-    if (const auto number = integerInCell(value)) {
+    if (const auto number = parseInteger<std::int64_t>(value)) {
         return *number;
     }
     return value;
@@ -114,7 +108,7 @@ std::string delimitedRows(const MessageTable& table, const CellText& text, std::
     const std::size_t columns = table.columns().size();
     const auto append = [&](const std::string& cell, std::size_t column) {
         // A negative number is no formula, and must stay a number.
-        if (integerInCell(cell)) {
+        if (parseInteger<std::int64_t>(cell)) {
             out += cell;
         } else {
             appendCsv(out, cell);

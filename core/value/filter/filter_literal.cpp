@@ -3,6 +3,7 @@
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/epoch_time.h"
 #include "core/base/strings/nearest_name.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/base/strings/word_search.h"
 
 #include <algorithm>
@@ -84,12 +85,6 @@ std::optional<double> decimalOf(std::string_view digits) {
     }
     const bool isWhole = hasDigit && digits.back() != '.' && digits.size() < 300;
     return isWhole ? std::optional((isNegative ? -value : value) / (scale == 0 ? 1 : scale)) : std::nullopt;
-}
-
-std::optional<std::int64_t> integerOf(std::string_view text) {
-    std::int64_t value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    return error == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
 }
 
 template <typename Number>
@@ -182,7 +177,7 @@ bool orderedTextCompares(std::string_view text, FilterOperator op, const FilterL
     if (areDecimals(text, literal)) {
         return inRelation(op, compareDecimals(text, literal.text), 0);
     }
-    if (const auto integer = integerOf(text)) {
+    if (const auto integer = parseInteger<std::int64_t>(text)) {
         return numberCompares({*integer, {}}, op, literal);
     }
     const auto decimal = decimalOf(text);
@@ -254,7 +249,7 @@ FilterLiteral FilterLiteral::make(std::string_view text, bool isQuoted, const Zo
     literal.unit = unit->unit;
     literal.number = *decimal * unit->factor;
     if (unit->unit == Unit::None) {
-        literal.integer = integerOf(text);
+        literal.integer = parseInteger<std::int64_t>(text);
     } else if (std::abs(*literal.number) < std::pow(10.0, 2 * kMostFraction) &&
                std::trunc(*literal.number) == *literal.number) {
         literal.integer = static_cast<std::int64_t>(*literal.number);

@@ -1,10 +1,10 @@
 #include "core/value/filter/filter_path.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/value/filter/filter_syntax.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -69,12 +69,13 @@ public:
         skip();
         PathStep step{{}, PathStep::kAny, true};
         if (!is(']')) {
-            const char* begin = m_text.data() + m_at;
-            const auto [end, error] = std::from_chars(begin, m_text.data() + m_text.size(), step.element);
-            if (error != std::errc() || *begin == '-') {
+            std::string_view rest = m_text.substr(m_at);
+            const auto index = takeInteger<decltype(step.element)>(rest);
+            if (!index || is('-')) {
                 return wanted("an array index or ]");
             }
-            m_at += static_cast<std::size_t>(end - begin);
+            step.element = *index;
+            m_at = m_text.size() - rest.size();
         }
         if (!is(']')) {
             return wanted("]");

@@ -1,13 +1,13 @@
 #include "core/value/json_edits/commented_json.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/parse_integer.h"
 #include "core/value/indented_json.h"
 #include "core/value/json_edits/text_place.h"
 #include "core/value/json_reader_document.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -105,8 +105,7 @@ std::string_view takeStep(std::string_view& path) {
 
 const JsonPart* childAt(const JsonPart& part, std::string_view step) {
     if (step.starts_with('[')) {
-        std::size_t index = part.children.size();
-        std::from_chars(step.data() + 1, step.data() + step.size(), index);
+        const auto index = leadingInteger<std::size_t>(step.substr(1)).value_or(part.children.size());
         const bool isElement = part.kind == JsonPart::Kind::Array && index < part.children.size();
         return isElement ? &part.children[index] : nullptr;
     }

@@ -1,9 +1,9 @@
 #include "core/workbench/state/partition_holders.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/storage/consumer_offsets/fact_list.h"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 
 namespace brokerscope {
@@ -100,11 +100,8 @@ std::optional<HeldPartition> heldPartition(std::string_view name) {
     if (dash == std::string_view::npos) {
         return std::nullopt;
     }
-    const char* const end = name.data() + name.size();
-    std::int32_t number = -1;
-    const auto [at, error] = std::from_chars(name.data() + dash + 1, end, number);
-    return error == std::errc() && at == end ? std::optional(HeldPartition{std::string(name.substr(0, dash)), number})
-                                             : std::nullopt;
+    const auto number = parseInteger<std::int32_t>(name.substr(dash + 1));
+    return number ? std::optional(HeldPartition{std::string(name.substr(0, dash)), *number}) : std::nullopt;
 }
 
 Uuid committedTopicId(const GroupStateReplay& replay, const GroupState& group, const HeldPartition& partition) {

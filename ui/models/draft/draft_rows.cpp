@@ -1,5 +1,6 @@
 #include "ui/models/draft/draft_rows.h"
 
+#include "core/base/strings/parse_integer.h"
 #include "core/records/record_formats.h"
 #include "core/value/json_reader_overrides.h"
 #include "ui/models/draft/batch_form.h"
@@ -7,7 +8,6 @@
 #include "ui/models/draft/embedded_values.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace brokerscope {
 namespace {
@@ -28,12 +28,12 @@ std::size_t taggedFieldCount(const StructSpec& structure) {
 
 // Takes "[12]" from the front of a path.
 std::optional<std::size_t> takeIndex(std::string_view& path) {
-    std::size_t index = 0;
-    const auto [end, error] = std::from_chars(path.data() + 1, path.data() + path.size(), index);
-    if (error != std::errc() || end == path.data() + path.size() || *end != ']') {
+    std::string_view rest = path.substr(1);
+    const auto index = takeInteger<std::size_t>(rest);
+    if (!index || !rest.starts_with(']')) {
         return std::nullopt;
     }
-    path.remove_prefix(static_cast<std::size_t>(end - path.data()) + 1);
+    path = rest.substr(1);
     return index;
 }
 
