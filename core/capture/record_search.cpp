@@ -1,5 +1,6 @@
 #include "core/capture/record_search.h"
 
+#include "core/base/strings/counted.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/document/record_sets.h"
 #include "core/exchange/document/secret_records.h"
@@ -206,8 +207,7 @@ std::string UnsearchedExchanges::text() const {
             reasons.push_back(fmt::format("{} ({})", kSearchGapTexts.at(i), count));
         }
     }
-    return fmt::format("records were not searched in {} {}: {}", total, total == 1 ? "exchange" : "exchanges",
-                       fmt::join(reasons, "; "));
+    return fmt::format("records were not searched in {}: {}", counted(total, "exchange"), fmt::join(reasons, "; "));
 }
 
 }  // namespace brokerscope

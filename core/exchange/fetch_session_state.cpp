@@ -1,16 +1,11 @@
 #include "core/exchange/fetch_session_state.h"
 
+#include "core/base/strings/counted.h"
+
 #include <fmt/format.h>
 #include <ranges>
 
 namespace brokerscope {
-namespace {
-
-std::string partitionCount(std::uint64_t count) {
-    return count == 1 ? "1 partition" : fmt::format("{} partitions", count);
-}
-
-}  // namespace
 
 FetchPositions FetchSessionState::positions() const {
     std::vector<const FetchSessionState*> chain;
@@ -40,14 +35,14 @@ std::uint64_t FetchSessionState::heldBytes() const {
 }
 
 std::string FetchSessionState::describe() const {
-    const std::string cached = (isWhole ? "" : "at least ") + partitionCount(partitions);
+    const std::string cached = (isWhole ? "" : "at least ") + counted(partitions, "partition");
     switch (kind) {
         case FetchKind::Closed:
             return "closed";
         case FetchKind::Lost:
             return "not found on the broker, or wrong epoch";
         case FetchKind::Full:
-            return fmt::format("opened with {}", partitionCount(partitions));
+            return fmt::format("opened with {}", counted(partitions, "partition"));
         case FetchKind::Incremental:
             break;
     }

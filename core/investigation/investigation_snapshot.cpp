@@ -1,5 +1,6 @@
 #include "core/investigation/investigation_snapshot.h"
 
+#include "core/base/strings/counted.h"
 #include "core/investigation/findings/finding_tallies.h"
 
 #include <algorithm>
@@ -52,8 +53,8 @@ std::string InvestigationSnapshot::failure() const {
 std::vector<std::string> InvestigationSnapshot::exceededLimits() const {
     std::vector<std::string> all;
     if (omittedEvents > 0) {
-        all.push_back(fmt::format("omitted {} {} of groups beyond the first {}", omittedEvents,
-                                  omittedEvents == 1 ? "event" : "events", TimelineSet::kMost));
+        all.push_back(fmt::format("omitted {} of groups beyond the first {}", counted(omittedEvents, "event"),
+                                  TimelineSet::kMost));
     }
     if (hasOmittedFindings) {
         all.push_back(fmt::format("omitted any findings beyond the first {}", FindingTallies::kMaxTallies));

@@ -2,6 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/counted.h"
 #include "core/payloads/formats/json_walker.h"
 #include "core/payloads/schema_store.h"
 #include "core/records/record_trees.h"
@@ -126,9 +127,9 @@ private:
     std::string valueExplanation(const PayloadNode& node, std::uint64_t offset, std::uint64_t size) const {
         static constexpr std::array kWires{"", "", "", ", little-endian", ", big-endian", " of UTF-8", ""};
         const bool isVarint = node.wire == PayloadWire::Zigzag || node.wire == PayloadWire::Varint;
-        const std::string form = isVarint ? varint(offset, node.wire == PayloadWire::Zigzag)
-                                          : fmt::format("{} byte{}{}", size, size == 1 ? "" : "s",
-                                                        kWires.at(static_cast<std::size_t>(node.wire)));
+        const std::string form =
+            isVarint ? varint(offset, node.wire == PayloadWire::Zigzag)
+                     : fmt::format("{}{}", counted(size, "byte"), kWires.at(static_cast<std::size_t>(node.wire)));
         return form.ends_with(m_walk.json(node)) ? form : fmt::format("{}: {:.80}", form, m_walk.json(node));
     }
 

@@ -1,5 +1,6 @@
 #include "core/text/batch_facts.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/utc_time.h"
 #include "core/records/compression/snappy_framing.h"
 #include "core/records/message_header.h"
@@ -164,9 +165,9 @@ std::string batchLine(const BatchFacts& facts) {
                            ? fmt::format("offsets {} to {}", facts.baseOffset.value_or(0), *facts.lastOffset)
                        : facts.baseOffset ? fmt::format("offset {}", *facts.baseOffset)
                                           : std::string("offset truncated");
-    line += fmt::format(" at byte {}, {} byte{}", facts.position, facts.size, facts.size == 1 ? "" : "s");
+    line += fmt::format(" at byte {}, {}", facts.position, counted(facts.size, "byte"));
     if (facts.count) {
-        line += fmt::format(", {} record{}", *facts.count, *facts.count == 1 ? "" : "s");
+        line += ", " + counted(*facts.count, "record");
     }
     const bool isCompressed = facts.compression != kUncompressed;
     line += facts.hasNoRecords && !isCompressed ? " (emptied by compaction)" : "";

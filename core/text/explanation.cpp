@@ -1,5 +1,6 @@
 #include "core/text/explanation.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/utf8.h"
 #include "core/base/strings/uuid.h"
 #include "core/codec/byte_reader.h"
@@ -163,7 +164,7 @@ private:
                 add(m_bytes, fmt::format("{} bytes of unknown tag {}, preserved", m_bytes.size(), m_node.integer));
                 break;
             default:
-                add(m_bytes, fmt::format("{} {}{}", m_bytes.size(), m_bytes.size() == 1 ? "byte" : "bytes",
+                add(m_bytes, fmt::format("{}{}", counted(m_bytes.size(), "byte"),
                                          m_node.kind == NodeKind::Bytes ? std::string() : " of " + noun()));
                 break;
         }

@@ -1,5 +1,6 @@
 #include "core/text/field_literal.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/text_scan.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/text/readable_value.h"
@@ -14,15 +15,11 @@ namespace {
 constexpr std::size_t kMaxCommentValueBytes = 80;
 constexpr std::int64_t kCodecBits = 0x07;
 
-std::string byteCountText(std::uint64_t count) {
-    return fmt::format("{} {}", count, count == 1 ? "byte" : "bytes");
-}
-
 std::string quotedStart(std::string_view text) {
     if (text.size() <= kMaxCommentValueBytes) {
         return fmt::format("\"{}\"", text);
     }
-    return fmt::format("\"{}...\" ({})", leadingCharacters(text, kMaxCommentValueBytes), byteCountText(text.size()));
+    return fmt::format("\"{}...\" ({})", leadingCharacters(text, kMaxCommentValueBytes), counted(text.size(), "byte"));
 }
 
 // The records of a batch, or the value of a legacy message.
@@ -109,7 +106,7 @@ private:
         if (inner == nullptr || inner->tree == nullptr || inner->buffer != part.buffer) {
             return false;
         }
-        addField(node.span().offset, node.prefixSpan().end(), path, byteCountText(node.content().size()));
+        addField(node.span().offset, node.prefixSpan().end(), path, counted(node.content().size(), "byte"));
         for (const StructurePrefix& prefix : inner->prefixes) {
             addField(prefix.span.offset, prefix.span.end(), joinedFieldPath(path, prefix.name),
                      std::to_string(prefix.value));
@@ -130,7 +127,7 @@ private:
         }
         switch (node.kind()) {
             case NodeKind::Tags:
-                return fmt::format("{} tagged {}", node.childCount(), node.childCount() == 1 ? "field" : "fields");
+                return counted(node.childCount(), "tagged field");
             case NodeKind::String:
                 return quotedStart(node.text());
             case NodeKind::Bytes:
@@ -145,9 +142,10 @@ private:
     static std::string contentOf(const NodeRef& node) {
         const ByteView content = node.content();
         if (isCompressedContent(node)) {
-            return byteCountText(content.size()) + ", compressed";
+            return counted(content.size(), "byte") + ", compressed";
         }
-        return !content.empty() && isPlainText(content) ? quotedStart(asText(content)) : byteCountText(content.size());
+        return !content.empty() && isPlainText(content) ? quotedStart(asText(content))
+                                                        : counted(content.size(), "byte");
     }
 
     const MessageRange& m_range;
@@ -159,7 +157,7 @@ private:
 
 std::string rangeHeading(const MessageRange& range) {
     const ByteSpan& span = range.span;
-    std::string extent = byteCountText(span.length);
+    std::string extent = counted(span.length, "byte");
     const auto body = frameBodySpan(range.tree);
     if (body && body->offset == span.offset && body->length == span.length) {
         extent = "body, " + extent;

@@ -1,5 +1,6 @@
 #include "core/text/readable_value.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/utc_time.h"
 #include "core/base/strings/uuid.h"
@@ -64,7 +65,7 @@ std::string withMeaning(std::string text, const NodeRef& ref, const ReadableOpti
 std::string contentText(const NodeRef& node, std::size_t longest) {
     const ByteView content = node.content();
     const std::size_t shown = longest == 0 ? content.size() : std::min(content.size(), longest / 3);
-    std::string text = content.size() == 1 ? "1 byte" : fmt::format("{} bytes", content.size());
+    std::string text = counted(content.size(), "byte");
     if (!content.empty()) {
         text += ": " + spacedHex(content.first(shown));
     }
@@ -189,8 +190,7 @@ std::string readableValue(const NodeRef& ref, const ReadableOptions& options) {
         case NodeKind::UnknownTag:
             return contentText(ref, options.longest);
         case NodeKind::Array:
-            return withMeaning(node.integer == 1 ? "1 element" : fmt::format("{} elements", node.integer), ref,
-                               options);
+            return withMeaning(counted(node.integer, "element"), ref, options);
         default:
             return {};
     }

@@ -1,5 +1,6 @@
 #include "core/text/text_tree.h"
 
+#include "core/base/strings/counted.h"
 #include "core/schema/definitions/header_versions.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
@@ -13,10 +14,6 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kShownBytes = 32;
-
-std::string sizeText(std::uint64_t count) {
-    return count == 1 ? "1 byte" : std::to_string(count) + " bytes";
-}
 
 std::string defaultWords(const FieldSpec& field) {
     if (!field.defaultText.empty()) {
@@ -70,7 +67,7 @@ public:
             const NodeRef root = NodeRef::root(opened.tree);
             m_hasErrors = m_hasErrors || opened.tree->hasErrors();
             std::string text(label);
-            text += structureName(opened) + ", " + sizeText(root.node().size);
+            text += structureName(opened) + ", " + counted(root.node().size, "byte");
             for (const StructurePrefix& prefix : opened.prefixes) {
                 text += ", after " + prefix.name + ' ' + std::to_string(prefix.value);
             }
@@ -99,11 +96,11 @@ private:
         if (self.kind == NodeKind::Struct && self.field == nullptr) {
             m_line += message(ref, self);
         } else if (self.kind == NodeKind::Frame) {
-            m_line += "frame, " + sizeText(self.size);
+            m_line += "frame, " + counted(self.size, "byte");
         } else if (self.kind == NodeKind::UnknownTag) {
             m_line += fmt::format("unknown tag {}: {}", self.integer, bytesOf(ref, ref.content()));
         } else if (self.kind == NodeKind::Gap) {
-            m_line += fmt::format("{}: {} not decoded: {}", ref.name(), sizeText(self.size),
+            m_line += fmt::format("{}: {} not decoded: {}", ref.name(), counted(self.size, "byte"),
                                   bytesOf(ref, ref.tree().view(self)));
         } else {
             appendField(ref, self);
@@ -121,7 +118,7 @@ private:
             m_line += " (on the wire, tag ";
             m_line += std::to_string(self.field->tag);
             m_line += ", ";
-            m_line += sizeText(self.size - self.tagPrefixSize);
+            m_line += counted(self.size - self.tagPrefixSize, "byte");
             m_line += ')';
         }
     }
@@ -142,7 +139,7 @@ private:
         std::string text = inFrame ? ref.name() + ": " : std::string();
         text += layout.spec->name;
         if (layout.versionUnknown) {
-            return text + fmt::format(", the {} common to all versions", sizeText(self.size));
+            return text + fmt::format(", the {} common to all versions", counted(self.size, "byte"));
         }
         text += tree.descriptions != nullptr ? "" : " v" + std::to_string(layout.version);
         const bool hasBody = isHeader && layouts.size() > 1;
@@ -156,7 +153,7 @@ private:
         } else if (layout.spec->isUnstable(layout.version)) {
             text += " (unstable)";
         }
-        return inFrame ? text : text + ", " + sizeText(self.size);
+        return inFrame ? text : text + ", " + counted(self.size, "byte");
     }
 
     void tags(const NodeRef& ref, std::size_t depth, const NestedView& nested) {

@@ -2,6 +2,7 @@
 
 #include "core/base/hex.h"
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/counted.h"
 #include "core/codec/json_sink.h"
 #include "core/codec/walk.h"
 #include "core/exchange/document/secret_records.h"
@@ -242,7 +243,7 @@ bool TopicRecordText::writePart(const TopicRecord& record, const TopicRecordPart
         const std::size_t size = content.bytes.size();
         const bool isMasked = &part == &record.value && isHidden(record);
         indent(depth,
-               fmt::format("{}: {} byte{}, raw: {}", name, size, size == 1 ? "" : "s",
+               fmt::format("{}: {}, raw: {}", name, counted(size, "byte"),
                            isMasked ? "***" : spacedHex(content.bytes, kRawBytes)),
                take);
     }

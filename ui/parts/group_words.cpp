@@ -1,5 +1,6 @@
 #include "ui/parts/group_words.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/timeline/connect_delay.h"
 #include "core/text/formats/assignment_text.h"
@@ -92,7 +93,7 @@ QString assignedCountText(const Assignment& assignment, const TimelineSnapshot& 
         return QString::fromStdString(work.text());
     }
     const GroupTasks tasks(timeline);
-    return QString::fromStdString(countLabel(tasks.activeCount(assignment), tasks.noun()));
+    return QString::fromStdString(counted(tasks.activeCount(assignment), tasks.noun()));
 }
 
 QString namesShown(const SharedNames& names) {

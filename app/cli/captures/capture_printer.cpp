@@ -1,7 +1,7 @@
 #include "app/cli/captures/capture_printer.h"
 
 #include "app/cli/streams/text_stream.h"
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/topic_names.h"
@@ -93,12 +93,12 @@ void CapturePrinter::finish(const CaptureStatistics& statistics) {
     flush();
     reportUnsearched();
     if (!m_hasKafka && statistics.recordedRuns == 0 && statistics.protocolLogs == 0) {
-        m_context.remark(
-            fmt::format("no Kafka traffic found in {} and {}{}: {}", counted(statistics.packets, "packet", "packets"),
-                        counted(statistics.connections, "TCP connection", "TCP connections"),
-                        m_printing.port ? fmt::format(" on port {}; --port excludes all other ports", *m_printing.port)
-                                        : std::string(),
-                        noKafkaReason(statistics)));
+        m_context.remark(fmt::format("no Kafka traffic found in {} and {}{}: {}", counted(statistics.packets, "packet"),
+                                     counted(statistics.connections, "TCP connection", "TCP connections"),
+                                     m_printing.port
+                                         ? fmt::format(" on port {}; --port excludes all other ports", *m_printing.port)
+                                         : std::string(),
+                                     noKafkaReason(statistics)));
     } else if (!m_printing.isSummary) {
         for (const Diagnostic& note : skippedTraffic(statistics)) {
             m_context.remark(note.text());

@@ -1,8 +1,8 @@
 #include "app/cli/captures/capture_summary.h"
 
 #include "app/cli/captures/captured_output.h"
-#include "app/cli/support/counted.h"
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/counted.h"
 #include "core/capture/wire_size.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/value/json_object.h"
@@ -40,10 +40,10 @@ std::string connectionLine(const ConnectionSummary& connection) {
         line += fmt::format(" via {} on {}", connection.proxyProtocol, connection.socket);
     }
     // A recording has no packets, and does not know how its connections ended.
-    const std::string exchanges = counted(connection.exchanges, "exchange", "exchanges");
-    line += connection.packets > 0 ? fmt::format(", {}, {}, {}", counted(connection.packets, "packet", "packets"),
-                                                 exchanges, endName(connection.end))
-                                   : ", " + exchanges;
+    const std::string exchanges = counted(connection.exchanges, "exchange");
+    line += connection.packets > 0
+                ? fmt::format(", {}, {}, {}", counted(connection.packets, "packet"), exchanges, endName(connection.end))
+                : ", " + exchanges;
     if (!connection.isFromStart) {
         line += ", start not captured";
     }
@@ -74,8 +74,7 @@ void printPackets(const CommandContext& context, const CaptureStatistics& statis
                              statistics.tcpSegments, statistics.otherPackets, statistics.unreadablePackets,
                              statistics.cutPackets));
     if (statistics.droppedFragments > 0) {
-        context.line(
-            fmt::format("{} with missing IP fragments", counted(statistics.droppedFragments, "datagram", "datagrams")));
+        context.line(fmt::format("{} with missing IP fragments", counted(statistics.droppedFragments, "datagram")));
     }
     for (const Diagnostic& note : skippedTraffic(statistics)) {
         context.line(note.text());
@@ -85,8 +84,7 @@ void printPackets(const CommandContext& context, const CaptureStatistics& statis
             fmt::format("host names for {} in the file", counted(statistics.namedAddresses, "address", "addresses")));
     }
     if (statistics.secrets > 0) {
-        context.line(
-            fmt::format("{} of decryption secrets in the file", counted(statistics.secrets, "block", "blocks")));
+        context.line(fmt::format("{} of decryption secrets in the file", counted(statistics.secrets, "block")));
     }
 }
 
@@ -125,9 +123,9 @@ void CaptureSummary::add(const ConnectionSummary& connection) {
 
 std::string CaptureSummary::apiLine(const CommandContext& context, ApiVersion api, const ApiCounts& counts) const {
     const ApiInfo* info = context.registry().api(api.first);
-    std::string line = fmt::format(
-        "  {} v{}: {}, {} bytes sent, {} received", info != nullptr ? info->name : fmt::format("API {}", api.first),
-        api.second, counted(counts.exchanges, "exchange", "exchanges"), counts.requestBytes, counts.responseBytes);
+    std::string line = fmt::format("  {} v{}: {}, {} bytes sent, {} received",
+                                   info != nullptr ? info->name : fmt::format("API {}", api.first), api.second,
+                                   counted(counts.exchanges, "exchange"), counts.requestBytes, counts.responseBytes);
     if (counts.answered > 0) {
         line += fmt::format(", {:.3f} to {:.3f} ms, mean {:.3f} ms", counts.leastMs, counts.mostMs,
                             counts.totalMs / static_cast<double>(counts.answered));
@@ -147,7 +145,7 @@ void CaptureSummary::print(const CommandContext& context, const CaptureStatistic
     if (isRecording) {
         source = fmt::format("{} recorded runs", statistics.recordedRuns);
     } else if (statistics.protocolLogs > 0) {
-        source = "rebuilt from " + counted(statistics.protocolLogs, "protocol log", "protocol logs");
+        source = "rebuilt from " + counted(statistics.protocolLogs, "protocol log");
     }
     context.line(fmt::format("{}, {} bytes, {} to {}", source, statistics.bytes, captureTime(statistics.first.timeNs),
                              captureTime(statistics.last.timeNs)));
@@ -161,7 +159,7 @@ void CaptureSummary::print(const CommandContext& context, const CaptureStatistic
     if (m_moreConnections > 0) {
         context.line(fmt::format("  and {} more", m_moreConnections));
     }
-    context.line(fmt::format("{}, {} with an unknown API", counted(m_exchanges, "exchange", "exchanges"), m_unpaired));
+    context.line(fmt::format("{}, {} with an unknown API", counted(m_exchanges, "exchange"), m_unpaired));
     for (const auto& [api, counts] : m_apis) {
         context.line(apiLine(context, api, counts));
     }

@@ -3,7 +3,7 @@
 #include "app/cli/captures/recording_export.h"
 #include "app/cli/output/difference_output.h"
 #include "app/cli/output/exchange_output.h"
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/codec/frame_layouts.h"
 #include "core/value/json_object.h"
 
@@ -49,7 +49,7 @@ public:
 
     int finish() const {
         m_context.remark(fmt::format("{} identical, {} different, {} only in the first, {} only in the second",
-                                     counted(m_same, "exchange", "exchanges"), m_different, m_onlyFirst, m_onlySecond));
+                                     counted(m_same, "exchange"), m_different, m_onlyFirst, m_onlySecond));
         return m_different + m_onlyFirst + m_onlySecond > 0 || m_isUnreadable ? kDataError : kDone;
     }
 

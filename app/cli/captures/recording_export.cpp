@@ -1,8 +1,8 @@
 #include "app/cli/captures/recording_export.h"
 
 #include "app/cli/captures/captured_output.h"
-#include "app/cli/support/counted.h"
 #include "core/base/files/output_file.h"
+#include "core/base/strings/counted.h"
 #include "core/capture/pcapng_export.h"
 #include "core/text/exchanges/exported_exchange.h"
 
@@ -60,14 +60,14 @@ Result<std::vector<CaptureDiagnostic>> exportPackets(const CommandContext& conte
         return std::unexpected<Error>(done.error());
     }
     if (done->leftOutAnswers > 0) {
-        context.remark("bscope: " + counted(done->leftOutAnswers, "partial response", "partial responses") +
+        context.remark("bscope: " + counted(done->leftOutAnswers, "partial response") +
                        " omitted: more bytes arrived after the request was abandoned");
     }
     std::vector<CaptureDiagnostic> remarks = selection->diagnostics();
     if (done->unreadable > 0) {
         remarks.push_back({{Severity::Error,
                             MessageId::Other,
-                            {counted(done->unreadable, "exchange", "exchanges") + " could not be read back"},
+                            {counted(done->unreadable, "exchange") + " could not be read back"},
                             {},
                             {}},
                            0,

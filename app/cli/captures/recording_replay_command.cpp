@@ -7,7 +7,7 @@
 #include "app/cli/output/difference_output.h"
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/streams/interruption.h"
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/codec/frame_layouts.h"
 #include "core/text/diagnostic_json.h"
 #include "core/value/json_object.h"

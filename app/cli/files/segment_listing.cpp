@@ -1,9 +1,9 @@
 #include "app/cli/files/segment_listing.h"
 
 #include "app/cli/streams/ordered_work.h"
-#include "app/cli/support/counted.h"
 #include "core/base/files/input_path.h"
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/utf8.h"
 #include "core/storage/files/log_check.h"
 #include "core/text/diagnostic_json.h"
@@ -49,13 +49,13 @@ void addOverlap(const ListedFile& file, FileSummary& summary, std::optional<std:
 }
 
 void appendFileText(std::string& out, const ListedFile& file, const FileSummary& summary) {
-    std::string line = fmt::format("  {}: {}, {}", shown(file.name), logFileKindName(summary.kind),
-                                   counted(summary.size, "byte", "bytes"));
+    std::string line =
+        fmt::format("  {}: {}, {}", shown(file.name), logFileKindName(summary.kind), counted(summary.size, "byte"));
     if (summary.batches) {
         line += ", " + counted(*summary.batches, "batch", "batches");
     }
     if (summary.records) {
-        line += ", " + counted(*summary.records, "record", "records");
+        line += ", " + counted(*summary.records, "record");
     }
     if (summary.baseOffset) {
         line += fmt::format(", offsets {} to {}", *summary.baseOffset, *summary.lastOffset);
@@ -158,8 +158,8 @@ void SegmentListing::listFolder(const LogFolder& folder, std::string& out) {
         for (const ListedFile& file : folder.files) {
             size += file.size;
         }
-        appendListingLine(out, fmt::format("{}: {}, {} bytes", shown(folder.path),
-                                           counted(folder.files.size(), "file", "files"), size));
+        appendListingLine(
+            out, fmt::format("{}: {}, {} bytes", shown(folder.path), counted(folder.files.size(), "file"), size));
     }
     FolderText text{out};
     for (const ListedFile& file : folder.files) {

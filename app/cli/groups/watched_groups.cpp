@@ -2,7 +2,7 @@
 
 #include "app/cli/groups/lag_output.h"
 #include "app/cli/output/log_reports.h"
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/groups/event_sentences.h"
@@ -44,11 +44,10 @@ std::string sightOf(const TimelineSnapshot& timeline, bool isEnough) {
     if (!isTold && !isEnough) {
         return {};
     }
-    std::string text = fmt::format("{}: {}, {}, {}", escapedName(timeline.group), groupTypeName(timeline.type),
-                                   state.empty() ? "state unknown" : state,
-                                   members.empty() && state != "Empty" && state != "Dead"
-                                       ? "members unknown"
-                                       : counted(members.size(), "member", "members"));
+    std::string text = fmt::format(
+        "{}: {}, {}, {}", escapedName(timeline.group), groupTypeName(timeline.type),
+        state.empty() ? "state unknown" : state,
+        members.empty() && state != "Empty" && state != "Dead" ? "members unknown" : counted(members.size(), "member"));
     const std::size_t more = members.size() - std::min(members.size(), kMostNamed);
     members.resize(members.size() - more);
     text += members.empty() ? "" : fmt::format(": {}", fmt::join(members, " "));

@@ -1,10 +1,10 @@
 #include "app/cli/live/live_cluster.h"
+#include "core/base/strings/counted.h"
 #include "core/text/hint_text.h"
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/live/qt_application.h"
 #include "app/cli/output/exchange_output.h"
-#include "app/cli/support/counted.h"
 #include "app/cli/support/waiting_line.h"
 #include "core/base/hex.h"
 #include "core/base/strings/control_characters.h"
@@ -124,8 +124,8 @@ void finishRecording(const CommandContext& context, RunRecording& recording) {
         context.failAfterCommand(kUsageError, errorLine(*status.error));
     }
     if (status.lost > 0) {
-        context.failAfterCommand(kDataError, "the recording is incomplete: " +
-                                                 counted(status.lost, "exchange", "exchanges") + " not recorded");
+        context.failAfterCommand(kDataError,
+                                 "the recording is incomplete: " + counted(status.lost, "exchange") + " not recorded");
     }
 }
 

@@ -2,7 +2,7 @@
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/output/preview_output.h"
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/text/formats/assignment_text.h"
 
 #include <algorithm>
@@ -29,8 +29,7 @@ std::string changeSummary(const std::vector<WritePreview>& writes) {
     }
     std::string sentence = fmt::format("{}: {}", first.origin.label, first.change);
     if (writes.size() > 1) {
-        sentence += fmt::format("; {} may also change the cluster",
-                                counted(writes.size() - 1, "other request", "other requests"));
+        sentence += fmt::format("; {} may also change the cluster", counted(writes.size() - 1, "other request"));
     }
     return sentence;
 }

@@ -1,6 +1,6 @@
 #include "app/cli/offsets/offsets_differences.h"
 
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/value/json_object.h"
 #include "core/workbench/comparison/broker_comparison.h"
@@ -45,8 +45,8 @@ int OffsetsDifferences::run(const Read& read) {
     for (const std::string& sentence : last->unanswered) {
         status = std::max(status, m_context.fail(kDataError, sentence));
     }
-    m_context.remark(fmt::format("{} compared, {}", counted(last->facts, "field", "fields"),
-                                 counted(lasting.size(), "difference", "differences")));
+    m_context.remark(
+        fmt::format("{} compared, {}", counted(last->facts, "field"), counted(lasting.size(), "difference")));
     return lasting.empty() ? status : std::max<int>(status, kDataError);
 }
 

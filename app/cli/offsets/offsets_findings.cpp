@@ -1,6 +1,6 @@
 #include "app/cli/offsets/offsets_findings.h"
 
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/utc_time.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/records/answer_text.h"
@@ -163,7 +163,7 @@ int printHistoryWith(const TopicNameOf& names, const CommandContext& context, Of
         context.remark(
             fmt::format("{}: {}", escapedName(object),
                         counted(static_cast<std::uint64_t>(std::ranges::count(changes, true, &HistoryChange::isChange)),
-                                "change", "changes")));
+                                "change")));
     }
     state.tellCounts();
     return std::max(status, state.status());

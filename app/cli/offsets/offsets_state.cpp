@@ -1,7 +1,7 @@
 #include "app/cli/offsets/offsets_state.h"
 
-#include "app/cli/support/counted.h"
 #include "app/cli/topics/fetch_from.h"
+#include "core/base/strings/counted.h"
 #include "core/storage/consumer_offsets/consumer_protocol.h"
 #include "core/storage/history/make_topic_state.h"
 #include "core/storage/history/record_sizes.h"
@@ -213,7 +213,7 @@ void OffsetsState::printText(const StateObject& object, std::int32_t partition) 
     m_out += fmt::format("{} {}, in {}-{}", objectKindName(object.id.kind), escapedName(object.id.id), m_printing.topic,
                          partition);
     if (object.doubtfulFacts > 0) {
-        m_out += fmt::format(", {} not fully decoded", counted(object.doubtfulFacts, "record", "records"));
+        m_out += fmt::format(", {} not fully decoded", counted(object.doubtfulFacts, "record"));
     }
     m_out += '\n';
     std::size_t width = 0;
@@ -235,18 +235,17 @@ void OffsetsState::printText(const StateObject& object, std::int32_t partition) 
 void OffsetsState::tellCounts(std::int32_t partition, const TopicState& state) {
     const ReplayCounts& counts = state.counts();
     std::string line = fmt::format("{}-{}: {} ({}) up to offset {}", m_printing.topic, partition,
-                                   counted(counts.records, "record", "records"), counted(counts.bytes, "byte", "bytes"),
-                                   counts.lastOffset);
-    const auto add = [&line](std::uint64_t number, std::string_view one, std::string_view many) {
+                                   counted(counts.records, "record"), counted(counts.bytes, "byte"), counts.lastOffset);
+    const auto add = [&line](std::uint64_t number, std::string_view one, std::string_view many = {}) {
         line += number == 0 ? std::string() : fmt::format(", {}", counted(number, one, many));
     };
-    add(counts.tombstones, "tombstone", "tombstones");
-    add(counts.markers, "transaction marker", "transaction markers");
+    add(counts.tombstones, "tombstone");
+    add(counts.markers, "transaction marker");
     add(counts.unknownTypes, "record of an unknown type", "records of unknown types");
     add(counts.doubtful, "record not fully decoded", "records not fully decoded");
     // Behind a snapshot the log begins with records that it has.
     add(state.hasCheckpoints() ? 0 : counts.repeated, "out-of-order record skipped", "out-of-order records skipped");
-    add(counts.offsetGaps, "offset gap", "offset gaps");
+    add(counts.offsetGaps, "offset gap");
     m_context.remark(line);
     if (counts.doubtful > 0) {
         m_status = kDataError;

@@ -1,8 +1,8 @@
 #include "app/cli/offsets/offsets_text.h"
 
-#include "app/cli/support/counted.h"
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/utc_time.h"
 #include "core/investigation/topic_files/log_start.h"
 #include "core/records/control_record.h"
@@ -357,7 +357,7 @@ void OffsetsText::appendMarker(const RecordView& record, std::uint64_t decided) 
         appendRecordLine(*m_out, record,
                          producer < 0 ? control.line()
                                       : fmt::format("{} marker of producer {}, applies to {} above", control.name,
-                                                    producer, counted(decided, "record", "records")));
+                                                    producer, counted(decided, "record")));
         *m_out += '\n';
         return;
     }

@@ -1,10 +1,10 @@
 #include "app/cli/output/exchange_output.h"
+#include "core/base/strings/counted.h"
 #include "core/capture/identify/exchange_cause.h"
 #include "core/text/hint_text.h"
 
 #include "app/cli/output/record_set_output.h"
 #include "app/cli/output/tree_output.h"
-#include "app/cli/support/counted.h"
 #include "app/cli/support/data_fault.h"
 #include "core/base/hex.h"
 #include "core/base/strings/control_characters.h"
@@ -101,7 +101,7 @@ std::string exchangeHeading(const CommandContext& context, const Exchange& excha
     if (exchange.correlationId) {
         line += fmt::format(", correlation id {}", *exchange.correlationId);
     }
-    return line + fmt::format(", {} sent, {} received", counted(requestWireBytes(exchange), "byte", "bytes"),
+    return line + fmt::format(", {} sent, {} received", counted(requestWireBytes(exchange), "byte"),
                               responseWireBytes(exchange));
 }
 

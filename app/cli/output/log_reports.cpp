@@ -1,7 +1,7 @@
 #include "app/cli/output/log_reports.h"
 
-#include "app/cli/support/counted.h"
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/counted.h"
 
 #include <algorithm>
 

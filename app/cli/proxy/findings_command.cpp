@@ -1,4 +1,5 @@
 #include "app/cli/proxy/findings_command.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/written_time.h"
 
 #include "app/cli/captures/captured_output.h"
@@ -9,7 +10,6 @@
 #include "app/cli/proxy/finding_expectations.h"
 #include "app/cli/proxy/finding_output.h"
 #include "app/cli/streams/interruption.h"
-#include "app/cli/support/counted.h"
 #include "app/cli/support/input_files.h"
 #include "app/cli/support/reading_progress.h"
 #include "app/cli/support/waiting_line.h"
@@ -124,10 +124,10 @@ int reportFindings(const CommandContext& context, const FindingsOptions& options
         return context.fail(kDataError, "no lasting error was found, but the logs do not show that a client works");
     }
     if (snapshot.findings->empty() && hasNoGroup) {
-        context.remark("no findings in " + counted(snapshot.files.logs.size(), "log", "logs"));
+        context.remark("no findings in " + counted(snapshot.files.logs.size(), "log"));
     } else if (snapshot.findings->empty() && status == kDone) {
-        context.remark("no findings in " + (hasCaptures ? counted(snapshot.files.exchanges, "exchange", "exchanges")
-                                                        : counted(found.size(), "group", "groups")));
+        context.remark("no findings in " +
+                       (hasCaptures ? counted(snapshot.files.exchanges, "exchange") : counted(found.size(), "group")));
     }
     return std::max(status, options.expectations.statusOf(context, *snapshot.findings));
 }

@@ -1,8 +1,8 @@
 #include "app/cli/proxy/proxy_output.h"
 
 #include "app/cli/proxy/finding_output.h"
-#include "app/cli/support/counted.h"
 #include "app/cli/support/input_files.h"
+#include "core/base/strings/counted.h"
 #include "core/capture/recorded_exchanges.h"
 #include "core/text/formats/assignment_text.h"
 
@@ -63,9 +63,8 @@ void ProxyOutput::printStatus(const ProxyStatus& status) {
         m_context.fail(kDone, "warning: " + status.notices[m_notices].text);
     }
     if (const std::uint64_t skipped = status.skipped + m_evicted; skipped > m_reportedSkipped) {
-        m_context.remark(
-            fmt::format("the output fell behind: {} forwarded but not shown",
-                        counted(skipped - std::exchange(m_reportedSkipped, skipped), "exchange", "exchanges")));
+        m_context.remark(fmt::format("the output fell behind: {} forwarded but not shown",
+                                     counted(skipped - std::exchange(m_reportedSkipped, skipped), "exchange")));
     }
     printFindings(false);
 }
@@ -103,11 +102,10 @@ void ProxyOutput::finish(const ProxyStatus& status, const std::vector<FaultRule>
     printStatus(status);
     printFindings(true);
     for (std::size_t i = 0; i < rules.size(); ++i) {
-        m_context.remark(fmt::format("{}: {}", counted(status.ruleHits[i], "hit", "hits"), rules[i].text));
+        m_context.remark(fmt::format("{}: {}", counted(status.ruleHits[i], "hit"), rules[i].text));
     }
-    m_context.remark(fmt::format("{} on {}",
-                                 counted(m_store->status().appended + status.skipped, "exchange", "exchanges"),
-                                 counted(status.connections, "connection", "connections")));
+    m_context.remark(fmt::format("{} on {}", counted(m_store->status().appended + status.skipped, "exchange"),
+                                 counted(status.connections, "connection")));
 }
 
 }  // namespace brokerscope

@@ -1,9 +1,9 @@
 #include "app/cli/proxy/proxy_supervisor.h"
 
 #include "app/cli/live/live_cluster.h"
-#include "app/cli/support/counted.h"
 #include "core/base/files/output_file.h"
 #include "core/base/files/output_kind.h"
+#include "core/base/strings/counted.h"
 #include "core/security/security_error.h"
 #include "core/workbench/connecting/user_command.h"
 
@@ -152,8 +152,7 @@ void ProxySupervisor::reloadRules() {
     auto rules = m_source.readIfChanged();
     if (rules && *rules) {
         replaceRules(std::move(**rules));
-        post({fmt::format("reloaded {}: {} in force", m_source.file(), counted(m_rules.size(), "rule", "rules")),
-              false});
+        post({fmt::format("reloaded {}: {} in force", m_source.file(), counted(m_rules.size(), "rule")), false});
     } else if (rules) {
         post({rules->error().text() + "; the previous rules stay in force"});
     }

@@ -1,8 +1,8 @@
 #include "app/cli/requests/check_report.h"
+#include "core/base/strings/counted.h"
 #include "core/text/hint_text.h"
 
 #include "app/cli/output/exchange_output.h"
-#include "app/cli/support/counted.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/junit_report.h"
 #include "core/value/json_object.h"
@@ -36,7 +36,7 @@ std::string whatHappened(const CommandContext& context, const CheckOutcome& outc
         text += ", " + outcome.failure->text();
     }
     if (outcome.unread > 0) {
-        text += fmt::format(", {} unread", counted(outcome.unread, "byte", "bytes"));
+        text += fmt::format(", {} unread", counted(outcome.unread, "byte"));
     }
     for (const Diagnostic& diagnostic : outcome.diagnostics) {
         const bool isFailure = outcome.failure && diagnostic.id == outcome.failure->error.id &&
@@ -186,9 +186,8 @@ void CheckReport::finish() {
     m_context.remark(fmt::format("{} versions: {} responded, {} refused as expected, {} skipped, {} unexpected",
                                  m_cases.size(), m_answered, m_refused, skipped, bad));
     for (const LeftOut& group : m_leftOut) {
-        m_context.remark(fmt::format("skipped ({}): {} of {}{}", group.reason,
-                                     counted(group.versions, "version", "versions"), fmt::join(group.apis, ", "),
-                                     remedyFor(group.reason)));
+        m_context.remark(fmt::format("skipped ({}): {} of {}{}", group.reason, counted(group.versions, "version"),
+                                     fmt::join(group.apis, ", "), remedyFor(group.reason)));
     }
 }
 

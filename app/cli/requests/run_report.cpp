@@ -2,7 +2,7 @@
 
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/output/exchange_output.h"
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/value/json_object.h"
@@ -237,7 +237,7 @@ void RunReport::finish() const {
         }
     }
     m_context.remark(fmt::format("{}: {} passed, {} failed, {} without a response or not sent, {} skipped",
-                                 counted(all, "request", "requests"), counts[0], counts[1], counts[2], counts[3]));
+                                 counted(all, "request"), counts[0], counts[1], counts[2], counts[3]));
 }
 
 std::string junitOfUnreached(const Collection& collection, const std::string& reason) {

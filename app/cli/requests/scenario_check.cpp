@@ -5,7 +5,7 @@
 #include "app/cli/output/exchange_output.h"
 #include "app/cli/requests/junit_file.h"
 #include "app/cli/streams/interruption.h"
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/formats/junit_report.h"
 #include "core/value/json_text.h"
@@ -174,8 +174,7 @@ private:
         if (!stopReason.empty()) {
             m_context.fail(kDone, stopReason);
         }
-        m_context.remark(
-            fmt::format("{}: {}", counted(m_results.size(), "scenario", "scenarios"), scenarioSummary(m_results)));
+        m_context.remark(fmt::format("{}: {}", counted(m_results.size(), "scenario"), scenarioSummary(m_results)));
         const bool hasDifference =
             std::ranges::count(m_results, ScenarioVerdict::Differs, &ScenarioResult::verdict) > 0;
         if (hasDifference && !m_isJson && m_options.show.empty() && m_options.saveFolder.empty()) {

@@ -1,6 +1,6 @@
 #include "app/cli/support/reading_progress.h"
 
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/records/batch_header.h"
 
 #include <algorithm>
@@ -73,7 +73,7 @@ int ReadingProgress::percent() const {
 }
 
 std::string ReadingProgress::text() const {
-    std::string line = fmt::format("{}: {}, {}", m_topic, counted(m_records, "record", "records"), megabytes(m_bytes));
+    std::string line = fmt::format("{}: {}, {}", m_topic, counted(m_records, "record"), megabytes(m_bytes));
     line += m_wantedBytes > 0 ? fmt::format(" of {}", megabytes(m_wantedBytes)) : std::string();
     line += percent() >= 0 ? fmt::format(", {} %", percent()) : std::string();
     return line;

@@ -1,9 +1,9 @@
 #include "app/cli/topics/fetch_printer.h"
 
 #include "app/cli/streams/text_stream.h"
-#include "app/cli/support/counted.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/topics/topic_reading.h"
+#include "core/base/strings/counted.h"
 #include "core/records/batch_crc.h"
 #include "core/records/committed_view.h"
 #include "core/records/control_record.h"
@@ -295,10 +295,10 @@ void FetchPrinter::finish() {
 }
 
 void FetchPrinter::tellCounts() const {
-    std::string omitted = m_controls == 0 ? "" : counted(m_controls, "control record", "control records");
+    std::string omitted = m_controls == 0 ? "" : counted(m_controls, "control record");
     if (m_aborted > 0) {
         omitted += omitted.empty() ? "" : " and ";
-        omitted += counted(m_aborted, "aborted record", "aborted records");
+        omitted += counted(m_aborted, "aborted record");
     }
     if (!omitted.empty()) {
         m_context.remark("not shown: " + omitted);

@@ -2,13 +2,13 @@
 
 #include "app/cli/live/cluster_options.h"
 #include "app/cli/streams/interruption.h"
-#include "app/cli/support/counted.h"
 #include "app/cli/support/payload_session.h"
 #include "app/cli/topics/fetch_from.h"
 #include "app/cli/topics/produce_input.h"
 #include "app/cli/topics/produce_report.h"
 #include "app/cli/topics/topic_lookup.h"
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/parse_integer.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
@@ -176,7 +176,7 @@ int previewLines(const CommandContext& context, const ProduceArguments& argument
         } else {
             context.line(fmt::format("{}{}: {}", escapedName(topic),
                                      isAny ? ", any partition" : fmt::format("-{}", partition),
-                                     counted(count, "record", "records")));
+                                     counted(count, "record")));
         }
     }
     const std::string skipped = input.skippedText();

@@ -1,6 +1,6 @@
 #include "app/cli/topics/produce_input.h"
 
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/epoch_time.h"
 #include "core/payloads/formats/json_walker.h"
 #include "core/text/diagnostic_json.h"
@@ -80,10 +80,10 @@ Result<RecordLine*> ProduceInput::next() {
 std::string ProduceInput::skippedText() const {
     std::string text;
     if (m_aborted > 0) {
-        text = "skipped " + counted(m_aborted, "aborted record", "aborted records");
+        text = "skipped " + counted(m_aborted, "aborted record");
     }
     if (m_markers > 0) {
-        text += (text.empty() ? "skipped " : " and ") + counted(m_markers, "transaction marker", "transaction markers");
+        text += (text.empty() ? "skipped " : " and ") + counted(m_markers, "transaction marker");
     }
     return text;
 }

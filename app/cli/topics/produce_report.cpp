@@ -1,6 +1,6 @@
 #include "app/cli/topics/produce_report.h"
 
-#include "app/cli/support/counted.h"
+#include "core/base/strings/counted.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/value/json_object.h"
@@ -34,8 +34,7 @@ std::string failureOfBatch(const CommandContext& context, const ProducedBatch& b
         text += fmt::format("; may have been written ({})", batch.uncertainty);
     }
     if (batch.abandoned > 0) {
-        text +=
-            fmt::format("; {} of this partition not sent", counted(batch.abandoned, "later record", "later records"));
+        text += fmt::format("; {} of this partition not sent", counted(batch.abandoned, "later record"));
     }
     return text;
 }
@@ -47,7 +46,7 @@ ProduceReport::ProduceReport(const CommandContext& context, std::string topic, s
 
 void ProduceReport::add(const ProducedBatch& batch) {
     const auto partition = [&] { return partitionLabel(m_topic, batch.partition); };
-    const auto subject = [&] { return fmt::format("{}: {}", partition(), counted(batch.count, "record", "records")); };
+    const auto subject = [&] { return fmt::format("{}: {}", partition(), counted(batch.count, "record")); };
     if (batch.followsLoss) {
         m_possiblyLost += std::exchange(m_writtenSinceLoss[batch.partition], 0);
         m_status = std::max<int>(m_status, kDataError);
@@ -102,8 +101,8 @@ void ProduceReport::printJson(const ProducedBatch& batch) const {
 }
 
 int ProduceReport::finish(bool isInterrupted) const {
-    std::string summary = fmt::format("{} {} to {}", m_acks != 0 ? "wrote" : "sent",
-                                      counted(m_written, "record", "records"), escapedName(m_topic));
+    std::string summary =
+        fmt::format("{} {} to {}", m_acks != 0 ? "wrote" : "sent", counted(m_written, "record"), escapedName(m_topic));
     if (m_acks == 0) {
         summary += " (acks=0: whether they were written is unknown)";
     }

@@ -1,5 +1,7 @@
 #include "core/base/notation/notation_reading.h"
 
+#include "core/base/strings/counted.h"
+
 #include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -13,7 +15,7 @@ std::string_view notationName(Notation notation) {
 }
 
 std::string NotationReading::description() const {
-    return fmt::format("{}, {} {}{}{}", notationName(notation), bytes.size(), bytes.size() == 1 ? "byte" : "bytes",
+    return fmt::format("{}, {}{}{}", notationName(notation), counted(bytes.size(), "byte"),
                        truncated ? ", truncated" : "",
                        notes.empty() ? std::string() : fmt::format(" ({})", fmt::join(notes, "; ")));
 }

@@ -1,5 +1,6 @@
 #include "core/capture/identify/encoding_repair.h"
 
+#include "core/base/strings/counted.h"
 #include "core/capture/identify/batch_repair.h"
 #include "core/capture/identify/frame_repair.h"
 #include "core/capture/identify/mistake_walk.h"
@@ -239,11 +240,10 @@ private:
         const ByteSplice surplus{end, count};
         confirm({.kind = "surplusBytes",
                  .span = {BufferId::Main, end, count},
-                 .message = fmt::format("the message ends at byte {}, with {} {} too many after it", end, count,
-                                        count == 1 ? "byte" : "bytes"),
+                 .message =
+                     fmt::format("the message ends at byte {}, with {} too many after it", end, counted(count, "byte")),
                  .cost = kSurplusCost + droppedCost(ByteView(*m_tree->bytes).subspan(end)),
-                 .summary =
-                     fmt::format("{} {} the end of the message", count, count == 1 ? "byte follows" : "bytes follow")},
+                 .summary = counted(count, "byte follows", "bytes follow") + " the end of the message"},
                 {&surplus, 1});
     }
 

@@ -1,5 +1,6 @@
 #include "core/capture/identify/exchange_cause.h"
 
+#include "core/base/strings/counted.h"
 #include "core/capture/identify/hints.h"
 #include "core/capture/identify/other_readings.h"
 #include "core/codec/decoder.h"
@@ -54,8 +55,8 @@ std::string certainCause(const EncodingRepairs& hints) {
     if (added == 0 || !std::ranges::all_of(likely, [added](auto* hint) { return hint->addedBytes == added; })) {
         return {};
     }
-    return fmt::format("{} {} {} (several possible places)", std::abs(added),
-                       std::abs(added) == 1 ? "byte is" : "bytes are", added > 0 ? "missing" : "superfluous");
+    return fmt::format("{} {} (several possible places)", counted(std::abs(added), "byte is", "bytes are"),
+                       added > 0 ? "missing" : "superfluous");
 }
 
 std::string causeLabel(const Diagnostic& fault, const EncodingRepairs& hints, std::string_view side) {

@@ -1,5 +1,6 @@
 #include "core/exchange/summary/info_template.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/text_template.h"
 #include "core/base/strings/utc_time.h"
@@ -89,7 +90,7 @@ std::string infoNumber(std::int64_t number, std::string_view noun) {
     if (noun.empty()) {
         return std::to_string(number);
     }
-    return fmt::format("{} {}{}", number, noun, number == 1 ? "" : "s");
+    return counted(number, noun);
 }
 
 // Empty: there is no value. Negative numbers are Kafka's sentinels, which only have a name.

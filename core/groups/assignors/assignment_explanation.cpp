@@ -1,5 +1,7 @@
 #include "core/groups/assignors/assignment_explanation.h"
 
+#include "core/base/strings/counted.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <numeric>
@@ -158,10 +160,6 @@ std::string AssignmentExplanation::text() const {
     return summary + (imbalance.empty() ? "" : ' ' + imbalance) + (advice.empty() ? "" : ' ' + advice);
 }
 
-std::string partitionCountText(std::uint64_t count) {
-    return count == 1 ? "1 partition" : fmt::format("{} partitions", count);
-}
-
 AssignmentExplanation explainAssignment(const ObservedAssignment& observed) {
     if (!observed.assignor) {
         return {checkedResult(observed)};
@@ -182,10 +180,10 @@ AssignmentExplanation explainAssignment(const ObservedAssignment& observed) {
                         observed.assignorName)};
     }
     AssignmentExplanation explanation{.summary = assignorRule(*observed.assignor, group), .isAsExpected = true};
-    explanation.summary += fmt::format(" The assignment of {} matches that.", partitionCountText(assigned));
+    explanation.summary += fmt::format(" The assignment of {} matches that.", counted(assigned, "partition"));
     if (added > 0) {
-        explanation.summary +=
-            fmt::format(" It lacks {}: new ones are assigned at the next metadata refresh.", partitionCountText(added));
+        explanation.summary += fmt::format(" It lacks {}: new ones are assigned at the next metadata refresh.",
+                                           counted(added, "partition"));
         return explanation;
     }
     explainCounts(observed, group, explanation);

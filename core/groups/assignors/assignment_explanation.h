@@ -19,7 +19,4 @@ struct AssignmentExplanation {
 
 AssignmentExplanation explainAssignment(const ObservedAssignment& observed);
 
-// "1 partition", "6 partitions".
-std::string partitionCountText(std::uint64_t count);
-
 }  // namespace brokerscope

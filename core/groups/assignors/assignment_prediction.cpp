@@ -1,5 +1,6 @@
 #include "core/groups/assignors/assignment_prediction.h"
 
+#include "core/base/strings/counted.h"
 #include "core/groups/assignors/assignment_explanation.h"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ Result<void> checkChange(const AssignorGroup& group, const AssignmentChange& cha
         const std::size_t present = group.owners[topic].size();
         if (counts.try_emplace(group.topics[topic], present).first->second < present) {
             return failure(MessageId::Other, {fmt::format("{} has {}, and Kafka cannot remove any", group.topics[topic],
-                                                          partitionCountText(present))});
+                                                          counted(present, "partition"))});
         }
     }
     if (members == 0) {
@@ -135,8 +136,9 @@ std::string AssignmentPrediction::Member::changeText() const {
 std::string AssignmentPrediction::movesText() const {
     const std::string text =
         moved == 0 ? "No partition moves."
-                   : fmt::format("{} of {} {}.", moved, partitionCountText(owned), moved == 1 ? "moves" : "move");
-    return abandoned == 0 ? text : fmt::format("{} No subscriber is left for {}.", text, partitionCountText(abandoned));
+                   : fmt::format("{} of {} {}.", moved, counted(owned, "partition"), moved == 1 ? "moves" : "move");
+    return abandoned == 0 ? text
+                          : fmt::format("{} No subscriber is left for {}.", text, counted(abandoned, "partition"));
 }
 
 std::string AssignmentPrediction::pausesText() const {

@@ -1,5 +1,6 @@
 #include "core/groups/folding/incident_recording.h"
 
+#include "core/base/strings/counted.h"
 #include "core/exchange/brokers/coordinator_errors.h"
 #include "core/groups/events/log_details.h"
 #include "core/groups/folding/last_signs.h"
@@ -134,8 +135,7 @@ std::string recordDeletion(TimelineState& state, const GroupEvent& event, const 
     if (gone.lostOffsets == 0) {
         return {};
     }
-    std::string details = fmt::format("{} committed {} expired or deleted", gone.lostOffsets,
-                                      gone.lostOffsets == 1 ? "offset" : "offsets");
+    std::string details = counted(gone.lostOffsets, "committed offset") + " expired or deleted";
     if (const auto& states = state.lanes.states; !states.empty() && states.back().state == "Empty") {
         details += fmt::format(" {} s after the group became empty",
                                (state.momentMs - states.back().span.fromMs + 500) / 1000);

@@ -2,6 +2,7 @@
 
 #include "core/base/files/text_decoder.h"
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/csv_cells.h"
 #include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_conversion.h"
@@ -216,8 +217,7 @@ Result<OffsetFile> parseOffsetTable(std::string_view text, const std::string& gr
                          "rows and remove the first column",
                          others, group)});
     }
-    return OffsetFile{table.rows.offsets, fmt::format("skipped {} {} of {}", table.otherRows,
-                                                      table.otherRows == 1 ? "row" : "rows", others)};
+    return OffsetFile{table.rows.offsets, fmt::format("skipped {} of {}", counted(table.otherRows, "row"), others)};
 }
 
 }  // namespace

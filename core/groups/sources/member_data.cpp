@@ -1,6 +1,7 @@
 #include "core/groups/sources/member_data.h"
 
 #include "core/base/hex.h"
+#include "core/base/strings/counted.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/groups/sources/assignment_reading.h"
 #include "core/groups/sources/task_reading.h"
@@ -214,8 +215,8 @@ std::string whyUnread(std::string_view what, const Data& data) {
     const auto worst = std::ranges::max_element(remarks, {}, &Diagnostic::severity);
     const std::string why =
         worst == remarks.end() ? std::string() : fmt::format(": {} at byte {}", worst->text(), worst->span.offset);
-    return fmt::format("{}, {} {}{} (raw {}{})", what, data.size, data.size == 1 ? "byte" : "bytes", why,
-                       toHex(data.first), data.first.size() < data.size ? "..." : "");
+    return fmt::format("{}, {}{} (raw {}{})", what, counted(data.size, "byte"), why, toHex(data.first),
+                       data.first.size() < data.size ? "..." : "");
 }
 
 }  // namespace

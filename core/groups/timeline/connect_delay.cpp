@@ -1,5 +1,6 @@
 #include "core/groups/timeline/connect_delay.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 
 #include <fmt/format.h>
@@ -7,8 +8,8 @@
 namespace brokerscope {
 
 std::string ConnectWork::text() const {
-    std::string ofConnectors = fmt::format("{} connector{}", connectors, connectors == 1 ? "" : "s");
-    std::string ofTasks = fmt::format("{} task{}", tasks, tasks == 1 ? "" : "s");
+    std::string ofConnectors = counted(connectors, "connector");
+    std::string ofTasks = counted(tasks, "task");
     if (connectors == 0) {
         return ofTasks;
     }

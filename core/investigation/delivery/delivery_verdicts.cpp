@@ -1,5 +1,6 @@
 #include "core/investigation/delivery/delivery_verdicts.h"
 
+#include "core/base/strings/counted.h"
 #include "core/investigation/findings/evidence_key.h"
 #include <fmt/format.h>
 
@@ -118,9 +119,8 @@ void tallyVerdict(const BatchVerdict& verdict, const DeliveryRow& row, FindingTa
     occurrence.detail = meaning.note.empty()
                             ? fmt::format("{} of producer {} in {}-{}", batch.sequence.first, batch.sequence.producerId,
                                           row.topic, batch.partition)
-                            : fmt::format("{} {} of frame {} for {}-{} ({})", verdict.records,
-                                          verdict.records == 1 ? "record" : "records", frameOfBatch(verdict.batch),
-                                          row.topic, batch.partition, noteOf(verdict));
+                            : fmt::format("{} of frame {} for {}-{} ({})", counted(verdict.records, "record"),
+                                          frameOfBatch(verdict.batch), row.topic, batch.partition, noteOf(verdict));
     if (meaning.note.empty() && batch.outcome == BatchAttempt::Outcome::Refused) {
         occurrence.values.error = "OUT_OF_ORDER_SEQUENCE_NUMBER";
         occurrence.detail += " (" + occurrence.values.error + ')';

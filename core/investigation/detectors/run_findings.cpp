@@ -1,5 +1,6 @@
 #include "core/investigation/detectors/run_findings.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/timeline/group_tasks.h"
 #include "core/groups/timeline/member_names.h"
@@ -22,8 +23,7 @@ bool isWarningCode(std::string_view code) {
 
 // "120 partitions for up to 1 min 2 s"
 std::string pauseClause(const TimelineSnapshot& timeline, const UnreadCost& cost, std::string_view verb) {
-    return fmt::format("{} {}{} {}for {} {}", cost.partitions.value, GroupTasks(timeline).noun(),
-                       cost.partitions.value == 1 ? "" : "s", verb,
+    return fmt::format("{} {}for {} {}", counted(cost.partitions.value, GroupTasks(timeline).noun()), verb,
                        cost.longestMs.bound == Figure::Bound::AtLeast ? "at least" : "up to",
                        roundedDuration(cost.longestMs.value));
 }

@@ -1,4 +1,5 @@
 #include "core/investigation/detectors/timeline_rules.h"
+#include "core/base/strings/counted.h"
 #include "core/groups/lag/lag_status.h"
 
 #include "core/base/strings/rounded_duration.h"
@@ -270,10 +271,9 @@ private:
             return fmt::format(" after {} without a heartbeat, in which it kept fetching", roundedDuration(fetchedMs));
         }
         unreadMs = (cost.longestMs.value > 0 ? cost.longestMs.value : unreadMs) - fetchedMs;
-        const std::string_view plural = departure.partitions == 1 ? "" : "s";
-        return fmt::format(", leaving {} {}{} unread for {} {}", departure.partitions, GroupTasks(m_timeline).noun(),
-                           plural, cost.longestMs.bound == Figure::Bound::About ? "about" : "at least",
-                           roundedDuration(unreadMs));
+        return fmt::format(
+            ", leaving {} unread for {} {}", counted(departure.partitions, GroupTasks(m_timeline).noun()),
+            cost.longestMs.bound == Figure::Bound::About ? "about" : "at least", roundedDuration(unreadMs));
     }
 
     void checkTimeout(const GroupIncident& departure) {

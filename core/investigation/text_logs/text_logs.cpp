@@ -1,5 +1,6 @@
 #include "core/investigation/text_logs/text_logs.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/base/strings/utc_time.h"
 #include "core/capture/log_lines/log_lines.h"
@@ -107,7 +108,7 @@ bool hasContent(const LogEntry& entry) {
 }  // namespace
 
 std::string TextLogReport::toString() const {
-    std::string text = fmt::format("{} {}, {} used", lines, lines == 1 ? "line" : "lines", usedLines);
+    std::string text = fmt::format("{}, {} used", counted(lines, "line"), usedLines);
     for (const std::string& note : notes) {
         text += "; " + note;
     }
@@ -231,8 +232,8 @@ void TextLogs::addReport(const std::string& file, std::uint64_t lines, const Par
     }
     if (const auto first = std::ranges::find(log.entries, &unrecognizedStatement(), &LogEntry::statement);
         first != log.entries.end()) {
-        report.notes.push_back(fmt::format("{} {} not understood, from line {}", log.unknownLines,
-                                           log.unknownLines == 1 ? "line was" : "lines were", first->line->number));
+        report.notes.push_back(fmt::format("{} not understood, from line {}",
+                                           counted(log.unknownLines, "line was", "lines were"), first->line->number));
     }
 }
 

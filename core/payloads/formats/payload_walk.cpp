@@ -1,5 +1,6 @@
 #include "core/payloads/formats/payload_walk.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/utf8.h"
 #include "core/value/json_text.h"
 
@@ -111,7 +112,7 @@ bool PayloadWalk::finish() {
     }
     if (!error) {
         const std::size_t left = bytes.size() - at;
-        fail(fmt::format("{} byte{} left after the end of the value", left, left == 1 ? "" : "s"), at);
+        fail(counted(left, "byte") + " left after the end of the value", at);
     }
     error->path = path();
     if (m_open.empty() || top().kind != PayloadKind::Value) {
@@ -152,7 +153,7 @@ bool PayloadWalk::readZigzag(std::int64_t& value) {
 
 bool PayloadWalk::readBytes(std::uint64_t size, ByteView& value) {
     if (size > limit - at) {
-        return fail(fmt::format("needs {} byte{}, {} left", size, size == 1 ? "" : "s", limit - at), at);
+        return fail(fmt::format("needs {}, {} left", counted(size, "byte"), limit - at), at);
     }
     value = bytes.subspan(at, size);
     at += size;

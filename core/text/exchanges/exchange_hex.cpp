@@ -1,6 +1,7 @@
 #include "core/text/exchanges/exchange_hex.h"
 
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/counted.h"
 #include "core/codec/frame_layouts.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
 #include "core/text/formats/hex_dump.h"
@@ -14,8 +15,8 @@ std::string frameHex(std::string_view what, const std::shared_ptr<const ByteBuff
     if (frame == nullptr) {
         return {};
     }
-    return fmt::format("# {}, {} {}{}\n{}", what, frame->size(), frame->size() == 1 ? "byte" : "bytes",
-                       isMasked ? ", secrets masked" : "", hexDump(*frame));
+    return fmt::format("# {}, {}{}\n{}", what, counted(frame->size(), "byte"), isMasked ? ", secrets masked" : "",
+                       hexDump(*frame));
 }
 
 std::string exchangeName(const SchemaRegistry& registry, const Exchange& exchange) {

@@ -1,6 +1,7 @@
 #include "core/text/exchanges/exchange_report.h"
 
 #include "core/base/strings/control_characters.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/utc_time.h"
 #include "core/capture/identify/exchange_cause.h"
@@ -101,7 +102,7 @@ std::string messageSection(const SchemaRegistry& registry, const ReportedMessage
     const std::uint64_t size = message.tree->bytes->size();
     const std::uint64_t length = std::min(size, kReportExcerptBytes);
     const std::uint64_t from = std::min(std::max(message.mark.value_or(0), length / 2) - length / 2, size - length);
-    std::string caption = fmt::format("{} {}", size, size == 1 ? "byte" : "bytes");
+    std::string caption = counted(size, "byte");
     if (length < size) {
         caption += fmt::format(", of which {} to {} are shown", from, from + length - 1);
     }

@@ -1,5 +1,6 @@
 #include "core/text/groups/cost_text.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/timeline/group_tasks.h"
 #include "core/groups/timeline/unread_partitions.h"
@@ -81,7 +82,7 @@ std::string comparisonWith(const EventSentence& event, const ComparedEvent& othe
 }  // namespace
 
 std::string allLabel(std::size_t count, std::string_view noun) {
-    return count == 2 ? fmt::format("Both {}s", noun) : "All " + countLabel(count, noun);
+    return count == 2 ? fmt::format("Both {}s", noun) : "All " + counted(count, noun);
 }
 
 std::string pauseLabel(const Figure& ms) {
@@ -118,7 +119,7 @@ std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& co
     }
     const auto count = static_cast<std::size_t>(cost.partitions.value);
     const std::string_view noun = timeline.protocolType == "connect" ? "task" : GroupTasks(timeline).noun();
-    std::string subject = countLabel(count, noun);
+    std::string subject = counted(count, noun);
     if (cost.partitions.bound == Figure::Bound::AtMost) {
         subject = "Up to " + subject;
     } else if (count > 1 && count == unreadPartitions(timeline)->partitionCount() &&
@@ -146,7 +147,7 @@ std::string costLine(const EventSentence& event) {
         figures.push_back("longest pause " + pauseLabel(cost.longestMs));
     }
     if (event.rebalances > 0) {
-        figures.push_back(countLabel(event.rebalances, "rebalance"));
+        figures.push_back(counted(event.rebalances, "rebalance"));
     }
     if (event.peakLag.isKnown()) {
         figures.push_back("peak lag " + countFigureLabel(event.peakLag));

@@ -1,6 +1,7 @@
 #include "core/text/groups/event_sentences.h"
 
 #include "core/base/saturated.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/events/undated_time.h"
 #include "core/groups/lag/group_activity.h"
@@ -128,7 +129,7 @@ std::string ongoingSentence(const LagEpisode& episode) {
         case LagState::Blocked:
             return fmt::format("{} is blocked by an open transaction.{}", name, others);
         case LagState::Stopped:
-            return fmt::format("The group has stopped, and records wait in {}.", countLabel(count, "partition"));
+            return fmt::format("The group has stopped, and records wait in {}.", counted(count, "partition"));
         case LagState::Unassigned:
             return fmt::format("{} has no owner.{}", name, others);
         case LagState::Expired:
@@ -145,7 +146,7 @@ std::string episodeSummary(const LagEpisode& episode) {
     }
     const std::size_t count = episode.partitionCount();
     const LagEpisode::Part& longest = episode.longestPart();
-    const std::string where = count == 1 ? longest.name() : countLabel(count, "partition");
+    const std::string where = count == 1 ? longest.name() : counted(count, "partition");
     if (episode.state == LagState::Stuck && count == 1) {
         return fmt::format("{} stuck at offset {}", where, longest.unreadOffset);
     }
@@ -345,12 +346,11 @@ std::string meanwhileSentence(const EventSentence& outage, std::span<const Share
         rebalanced +=
             next < timeline->rebalances.size() && timeline->rebalances[next].span.fromMs <= outage.toMs ? 1 : 0;
     }
-    const std::string moves = countLabel(moved, "group") + " got a new coordinator";
+    const std::string moves = counted(moved, "group") + " got a new coordinator";
     if (rebalanced == 0) {
         return moved > 0 ? fmt::format(" {}.", moves) : "";
     }
-    return fmt::format(" {}{} rebalanced meanwhile.", moved > 0 ? moves + ", and " : "",
-                       countLabel(rebalanced, "group"));
+    return fmt::format(" {}{} rebalanced meanwhile.", moved > 0 ? moves + ", and " : "", counted(rebalanced, "group"));
 }
 
 }  // namespace
@@ -414,7 +414,7 @@ void addLagEvents(std::vector<EventSentence>& ofTimeline, const TimelineSnapshot
             events.push_back({.fromMs = silent.sinceMs,
                               .toMs = kStillGoing,
                               .message = fmt::format("{} stopped committing. It holds {}, where records wait.",
-                                                     silent.name, countLabel(silent.partitions, "partition")),
+                                                     silent.name, counted(silent.partitions, "partition")),
                               .severity = Severity::Warning,
                               .memberId = silent.memberId,
                               .isTransient = true});
@@ -453,7 +453,7 @@ std::vector<EventSentence> brokerEvents(std::span<const Finding> findings, std::
             event.message = event.caption + (finding.certainty == Certainty::Inferred ? " (inferred)." : ".");
             // The finding does not say in which of its episodes a group stopped.
             if (!finding.affectedGroups.empty() && finding.episodes.size() == 1) {
-                event.message += fmt::format(" {} stopped.", countLabel(finding.affectedGroups.size(), "group"));
+                event.message += fmt::format(" {} stopped.", counted(finding.affectedGroups.size(), "group"));
             }
             event.message += meanwhileSentence(event, timelines);
             events.push_back(std::move(event));

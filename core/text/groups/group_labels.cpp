@@ -69,10 +69,6 @@ std::string triggersLabel(const GroupLanes& lanes, const Rebalance& rebalance, s
     return distinct.size() > maxNamed ? fmt::format("{} and {} more", text, distinct.size() - maxNamed) : text;
 }
 
-std::string countLabel(std::size_t count, std::string_view noun) {
-    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
-
 std::string_view phaseLabel(RebalancePhaseKind phase) {
     return kPhaseLabels.at(static_cast<std::size_t>(phase));
 }

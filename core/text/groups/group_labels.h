@@ -22,8 +22,6 @@ std::string triggerLabel(const GroupLanes& lanes, const RebalanceTrigger& trigge
 std::string triggerDetail(const std::string& words, const std::string& memberId);
 // The distinct triggers: "a joined, b left and 12 more".
 std::string triggersLabel(const GroupLanes& lanes, const Rebalance& rebalance, std::size_t maxNamed);
-// "1 partition", "3 partitions".
-std::string countLabel(std::size_t count, std::string_view noun);
 // "join phase", "revocation".
 std::string_view phaseLabel(RebalancePhaseKind phase);
 

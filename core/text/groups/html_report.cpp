@@ -1,6 +1,7 @@
 #include "core/text/groups/html_report.h"
 
 #include "core/base/strings/base64.h"
+#include "core/base/strings/counted.h"
 #include "core/groups/timeline/departures.h"
 #include "core/text/groups/finding_text.h"
 #include "core/text/groups/group_labels.h"
@@ -113,7 +114,7 @@ std::string rebalanceTableHtml(const TimelineSnapshot& timeline, std::size_t max
 std::string groupHeadHtml(const TimelineSnapshot& timeline, const HtmlReport& report) {
     std::vector<std::string> summary = groupSummary(timeline, timeline.type);
     const std::uint64_t count = timeline.rebalances.size() + timeline.status.droppedRebalances;
-    summary.push_back(fmt::format("{} {}", count, count == 1 ? "rebalance" : "rebalances"));
+    summary.push_back(counted(count, "rebalance"));
     if (const std::string from = htmlTime(timeline.firstMs); !from.empty()) {
         summary.push_back(fmt::format("{} to {} UTC", from, htmlTime(timeline.lastMs)));
     }
@@ -199,8 +200,8 @@ std::string quietGroupsHtml(const HtmlReport& report, std::vector<SharedTimeline
     std::erase_if(groups, [&quiet](const SharedTimeline& timeline) { return quiet.contains(timeline->group); });
     const std::size_t total = quiet.size();
     quiet.erase(std::next(quiet.begin(), static_cast<std::ptrdiff_t>(std::min(total, kMaxHtmlGroups))), quiet.end());
-    return mutedParagraph(fmt::format("No event or finding in {}, as far as observed: {}{}.",
-                                      countLabel(total, "group"), fmt::join(quiet, ", "),
+    return mutedParagraph(fmt::format("No event or finding in {}, as far as observed: {}{}.", counted(total, "group"),
+                                      fmt::join(quiet, ", "),
                                       quiet.size() < total ? fmt::format(" and {} more", total - quiet.size()) : ""));
 }
 

@@ -1,5 +1,6 @@
 #include "core/text/groups/rebalance_sentences.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/timeline/connect_delay.h"
 #include "core/groups/timeline/departures.h"
@@ -144,7 +145,7 @@ std::string takenClause(const TimelineSnapshot& timeline, const Rebalance& rebal
     if (hasNames && partitionCount(assigned) <= kMaxNamedPartitions) {
         return " and took " + assignmentLabel(tasks, intervals[at].assigned);
     }
-    return count == 0 ? "" : " and took " + countLabel(count, tasks.noun());
+    return count == 0 ? "" : " and took " + counted(count, tasks.noun());
 }
 
 std::size_t movedPartitions(const TimelineSnapshot& timeline,
@@ -217,7 +218,7 @@ std::string rebalanceSentence(const TimelineSnapshot& timeline, std::size_t posi
     if (moved == 0 || hasUnknownMoves(rebalance)) {
         return cause + '.';
     }
-    return fmt::format("{}. {} moved.", cause, countLabel(moved, GroupTasks(timeline).noun()));
+    return fmt::format("{}. {} moved.", cause, counted(moved, GroupTasks(timeline).noun()));
 }
 
 std::string triggerSentence(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {

@@ -1,5 +1,6 @@
 #include "core/text/groups/run_events.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/groups/events/undated_time.h"
 #include "core/groups/timeline/connect_delay.h"
@@ -84,7 +85,7 @@ struct RunTexts {
 // Of members that went and others that came.
 RunTexts replacementTexts(const TimelineSnapshot& timeline, const RebalanceRun& run, const std::string& duration) {
     const std::size_t replaced = std::min(run.joined, run.departures.size());
-    const std::string rebalances = countLabel(run.rebalances, "rebalance");
+    const std::string rebalances = counted(run.rebalances, "rebalance");
     if (isStaticOnly(run) && run.joined == run.departures.size()) {
         const std::string restarted =
             replaced == 1 ? shortMemberName(timeline.lanes, run.departures.front().member) + " restarted"
@@ -92,13 +93,13 @@ RunTexts replacementTexts(const TimelineSnapshot& timeline, const RebalanceRun& 
         return {restarted, restarted + (run.rebalances == 0 ? ", without a rebalance." : ".")};
     }
     RunTexts texts{fmt::format("{} replaced", replaced),
-                   fmt::format("{} {} replaced{}{}", countLabel(replaced, "member"), replaced == 1 ? "was" : "were",
+                   fmt::format("{} {} replaced{}{}", counted(replaced, "member"), replaced == 1 ? "was" : "were",
                                replaced > 1 && run.isOneByOne && run.rebalances >= replaced ? " one by one" : "",
                                duration)};
     if (run.joined != run.departures.size()) {
         texts.summary = fmt::format("{} joined, {} departed", run.joined, run.departures.size());
-        texts.cause = fmt::format("{} joined and {} departed{}", countLabel(run.joined, "member"),
-                                  run.departures.size(), duration);
+        texts.cause =
+            fmt::format("{} joined and {} departed{}", counted(run.joined, "member"), run.departures.size(), duration);
     }
     if (hasTrigger(timeline, run, GroupReason::Migration)) {
         texts.cause += ", and the group protocol changed";
@@ -130,9 +131,8 @@ RunTexts stopTexts(const TimelineSnapshot& timeline, const RebalanceRun& run) {
     if (run.joined == 0) {
         return {went, fmt::format("{}{}. The group became empty.", went, inferredMark(run))};
     }
-    return {
-        fmt::format("{}; {} joined later", went, run.joined),
-        fmt::format("{}{}. Nobody read until {} joined.", went, inferredMark(run), countLabel(run.joined, "member"))};
+    return {fmt::format("{}; {} joined later", went, run.joined),
+            fmt::format("{}{}. Nobody read until {} joined.", went, inferredMark(run), counted(run.joined, "member"))};
 }
 
 RunTexts textsOf(const TimelineSnapshot& timeline, const RebalanceRun& run) {
@@ -149,7 +149,7 @@ RunTexts textsOf(const TimelineSnapshot& timeline, const RebalanceRun& run) {
     if (isReplacement && (run.rebalances != 1 || run.kind == EventKind::Deployment)) {
         return replacementTexts(timeline, run, duration);
     }
-    const std::string count = countLabel(run.rebalances, "rebalance");
+    const std::string count = counted(run.rebalances, "rebalance");
     // The triggers do not name that many members.
     if (run.joined + run.departures.size() >= kMaxRebalanceTriggers && !isReplacement && run.failures() == 0) {
         std::string change = fmt::format("{} members joined", run.joined);

@@ -1,5 +1,6 @@
 #include "core/text/records/answer_text.h"
 
+#include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
 #include "core/base/strings/utc_time.h"
 #include "core/storage/consumer_offsets/fact_list.h"
@@ -50,10 +51,6 @@ std::int64_t signedCount(std::uint64_t count) {
     return static_cast<std::int64_t>(count);
 }
 
-std::string withNoun(std::uint64_t count, std::string_view noun) {
-    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
-
 std::vector<std::string> partitionNamesOf(const TransactionFact& fact) {
     std::vector<std::string> names;
     for (const TransactionPartitions& topic : fact.partitions) {
@@ -99,17 +96,16 @@ struct AnswerSentenceOf {
             "group {}: offset {} of {}-{} is pending in a transaction of producer {} ({}); compaction of "
             "{}-{} stops at that transaction, which holds back {}",
             escapedName(row.group), row.offset, escapedName(row.topic), row.partition, row.transaction->producerId,
-            placeText(row.record), kOffsetsTopic, row.record.partition,
-            withNoun(row.transaction->blockedBytes, "byte"));
+            placeText(row.record), kOffsetsTopic, row.record.partition, counted(row.transaction->blockedBytes, "byte"));
     }
     std::string operator()(const LargeGroup& row) const {
         return fmt::format("group {}: {}, {} with a committed offset, about {} of state", escapedName(row.group),
-                           withNoun(row.members, "member"), withNoun(row.partitions, "partition"),
-                           withNoun(row.bytes, "byte"));
+                           counted(row.members, "member"), counted(row.partitions, "partition"),
+                           counted(row.bytes, "byte"));
     }
     std::string operator()(const SimpleGroup& row) const {
         return fmt::format("group {} is a simple (offset-only) group with {}: no group record, so no members",
-                           escapedName(row.group), withNoun(row.partitions, "partition"));
+                           escapedName(row.group), counted(row.partitions, "partition"));
     }
     std::string operator()(const MissingTopicCommit& row) const {
         return fmt::format("group {} has offset {} for {}-{}, whose topic does not exist ({})", escapedName(row.group),
@@ -124,19 +120,19 @@ struct AnswerSentenceOf {
         return fmt::format(
             "group {} writes {:.2f} commit records per second over {} from {}; {} in all, {} in the busiest second",
             escapedName(row.group), row.roundedPerSecond(), roundedDuration(row.watchedMs), utcTime(row.sinceMs),
-            withNoun(row.commits, "commit record"), row.mostInASecond);
+            counted(row.commits, "commit record"), row.mostInASecond);
     }
     std::string operator()(const RecordTypeSize& row) const {
-        std::string text = fmt::format("{}: {}, {}", typeNameOf(row), withNoun(row.all.records, "record"),
-                                       withNoun(row.all.bytes, "byte"));
+        std::string text = fmt::format("{}: {}, {}", typeNameOf(row), counted(row.all.records, "record"),
+                                       counted(row.all.bytes, "byte"));
         if (row.isCompacted) {
-            text += fmt::format("; full compaction would keep {} ({}) and {}", withNoun(row.kept.records, "value"),
-                                withNoun(row.kept.bytes, "byte"), withNoun(row.tombstones.records, "tombstone"));
+            text += fmt::format("; full compaction would keep {} ({}) and {}", counted(row.kept.records, "value"),
+                                counted(row.kept.bytes, "byte"), counted(row.tombstones.records, "tombstone"));
         }
         return text;
     }
     std::string operator()(const RecordAmount& row) const {
-        return fmt::format("control records: {}, {}", withNoun(row.records, "record"), withNoun(row.bytes, "byte"));
+        return fmt::format("control records: {}, {}", counted(row.records, "record"), counted(row.bytes, "byte"));
     }
     std::string operator()(const GroupReset& row) const {
         return fmt::format("group {} was reset at {}: {} ({})", escapedName(row.group), utcTime(row.timestampMs),
@@ -144,7 +140,7 @@ struct AnswerSentenceOf {
     }
     std::string operator()(const OffsetRemoval& row) const {
         return fmt::format("group {} lost the offsets of {} at {} ({}); {}", escapedName(row.group),
-                           withNoun(row.partitions, "partition"), utcTime(row.timestampMs), placeText(row.record),
+                           counted(row.partitions, "partition"), utcTime(row.timestampMs), placeText(row.record),
                            removalReason(row));
     }
     std::string operator()(const PartitionCompaction& row) const {
@@ -152,7 +148,7 @@ struct AnswerSentenceOf {
                                        "was last compacted up to"};
         return fmt::format("partition {} {} {} ({}); from there on it has {}, {}", row.first.partition,
                            kOpenings.at(static_cast<std::size_t>(row.state)), utcTime(row.sinceMs),
-                           placeText(row.first), withNoun(row.records, "record"), withNoun(row.bytes, "byte"));
+                           placeText(row.first), counted(row.records, "record"), counted(row.bytes, "byte"));
     }
 };
 
@@ -333,7 +329,7 @@ std::string answerSentence(const AnswerRow& row) {
 std::string resetMoves(const RecordedReset& reset, const std::function<std::string(std::int64_t)>& numberText) {
     const auto count = [&numberText](std::uint64_t number, std::string_view noun) {
         return numberText && number != 1 ? fmt::format("{} {}s", numberText(signedCount(number)), noun)
-                                         : withNoun(number, noun);
+                                         : counted(number, noun);
     };
     std::vector<std::string> moves;
     if (reset.partitionsBack > 0) {

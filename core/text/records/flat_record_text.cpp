@@ -1,4 +1,5 @@
 #include "core/text/records/flat_record_text.h"
+#include "core/base/strings/counted.h"
 #include "core/storage/layouts/flat_fields.h"
 #include "core/value/json_object.h"
 #include "core/value/verbatim_text.h"
@@ -32,10 +33,6 @@ struct FlatField {
 void appendDigits(std::string& out, std::int64_t number) {
     const fmt::format_int digits(number);
     out.append(digits.data(), digits.size());
-}
-
-std::string byteCount(std::size_t count) {
-    return std::to_string(count) + (count == 1 ? " byte" : " bytes");
 }
 
 bool isFlatField(const FieldLayout& field) {
@@ -168,14 +165,14 @@ void FlatRecordText::Part::makeLine(FlatField& field, const ReadableOptions& opt
         }
     }
     if (field.layout->tag >= 0) {
-        out += fmt::format(" (on the wire, tag {}, {})", field.layout->tag, byteCount(field.size));
+        out += fmt::format(" (on the wire, tag {}, {})", field.layout->tag, counted(field.size, "byte"));
     }
     out += '\n';
 }
 
 void FlatRecordText::Part::appendLines(std::string& out, const ReadableOptions& options) {
     if (std::exchange(headingSize, size) != size) {
-        heading = beforeSize + byteCount(size) + afterSize;
+        heading = beforeSize + counted(size, "byte") + afterSize;
     }
     out += heading;
     for (FlatField& field : std::span(fields).first(count)) {

@@ -1,5 +1,6 @@
 #include "core/text/records/templated_info.h"
 
+#include "core/base/strings/counted.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/summary/info_template.h"
 #include "core/groups/timeline/member_names.h"
@@ -70,7 +71,7 @@ std::string deliveryText(const NodeRef& batch) {
     const std::int64_t count = integerField(batch, "deliveryCount", 0);
     const std::int64_t state = integerField(batch, "deliveryState", -1);
     const std::string offsets = first == last ? std::to_string(first) : fmt::format("{}–{}", first, last);
-    const std::string after = fmt::format("after {} {}", count, count == 1 ? "delivery" : "deliveries");
+    const std::string after = "after " + counted(count, "delivery", "deliveries");
     switch (static_cast<DeliveryState>(state)) {
         case DeliveryState::Available:
             return count == 0

@@ -1,5 +1,6 @@
 #include "core/workbench/connecting/cluster_warnings.h"
 
+#include "core/base/strings/counted.h"
 #include "core/schema/definitions/config_resources.h"
 #include "core/schema/definitions/error_codes.h"
 #include "core/workbench/client/cluster_client.h"
@@ -35,9 +36,9 @@ std::optional<FailureCause> offsetsTopicWarning(const ClusterSnapshot& cluster, 
         return std::nullopt;
     }
     return FailureCause{"OFFSETS_TOPIC_CANNOT_BE_CREATED",
-                        fmt::format("{} does not exist and cannot be created: {} is {}, but the cluster has {} "
-                                    "broker{}. Consumer groups get COORDINATOR_NOT_AVAILABLE",
-                                    kOffsetsTopic, kOffsetsFactorKey, factor, count, count == 1 ? "" : "s"),
+                        fmt::format("{} does not exist and cannot be created: {} is {}, but the cluster has {}. "
+                                    "Consumer groups get COORDINATOR_NOT_AVAILABLE",
+                                    kOffsetsTopic, kOffsetsFactorKey, factor, counted(count, "broker")),
                         fmt::format("Set {}={}, or start more brokers.", kOffsetsFactorKey, count)};
 }
 

@@ -1,5 +1,6 @@
 #include "core/workbench/groups/lag_survey.h"
 
+#include "core/base/strings/counted.h"
 #include "core/investigation/investigation.h"
 #include "core/net/connection.h"
 #include "core/workbench/groups/history_reader.h"
@@ -86,8 +87,8 @@ public:
                 "The history of some groups was not read, to save traffic: bscope findings reads all");
         }
         if (open > 0) {
-            m_result.notices.push_back(fmt::format("The verdict on {} {} is still open: observe for longer with --for",
-                                                   open, open == 1 ? "group" : "groups"));
+            m_result.notices.push_back(
+                fmt::format("The verdict on {} is still open: observe for longer with --for", counted(open, "group")));
         }
         if (!clock.empty()) {
             m_result.notices.push_back(clock);

@@ -1,5 +1,6 @@
 #include "core/workbench/groups/offset_reset.h"
 
+#include "core/base/strings/counted.h"
 #include "core/schema/definitions/error_codes.h"
 #include "core/workbench/client/cluster_client.h"
 #include "core/workbench/groups/group_survey.h"
@@ -20,9 +21,9 @@ std::string resetRefusal(const SurveyedGroup& group) {
         return {};
     }
     const MemberStatus& first = group.members.front();
-    return fmt::format("the group is active ({}, {} member{}: {} on {}{}), and its members would overwrite the "
+    return fmt::format("the group is active ({}, {}: {} on {}{}), and its members would overwrite the "
                        "offsets. Stop them first; a killed or static member stays until its session times out",
-                       group.status.state, group.members.size(), group.members.size() == 1 ? "" : "s", first.clientId,
+                       group.status.state, counted(group.members.size(), "member"), first.clientId,
                        first.host.substr(first.host.starts_with('/') ? 1 : 0), group.members.size() == 1 ? "" : ", …");
 }
 

@@ -1,6 +1,7 @@
 #include "core/workbench/groups/partition_commits.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/counted.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/schema/definitions/api_keys.h"
 
@@ -8,10 +9,6 @@
 
 namespace brokerscope {
 namespace {
-
-std::string groupCountText(std::size_t count, std::string_view kind = "") {
-    return fmt::format("{} {}group{}", count, kind, count == 1 ? "" : "s");
-}
 
 std::vector<std::string> committingGroups(const ClusterClient& client, const std::vector<BrokerInfo>& brokers,
                                           PartitionCommits& found) {
@@ -32,7 +29,7 @@ std::vector<std::string> committingGroups(const ClusterClient& client, const std
         }
     }
     if (!shareGroups.empty()) {
-        found.omissions.push_back(groupCountText(shareGroups.size(), "share ") + " (no committed offsets)");
+        found.omissions.push_back(counted(shareGroups.size(), "share group") + " (no committed offsets)");
     }
     return {groups.begin(), groups.end()};
 }
@@ -53,7 +50,7 @@ void addCommits(const std::vector<ReadResult<GroupOffsets>>& results, PartitionC
         }
     }
     for (const auto& [reason, count] : failures) {
-        found.omissions.push_back(fmt::format("{} ({})", groupCountText(count), reason));
+        found.omissions.push_back(fmt::format("{} ({})", counted(count, "group"), reason));
     }
 }
 
@@ -87,7 +84,8 @@ PartitionCommits readPartitionCommits(const ClusterClient& client, const Partiti
         committingGroups(client, snapshotFromMetadata(bodyOf(brokers->response)).brokers, found);
     if (groups.size() > maxGroups) {
         found.omissions.push_back(fmt::format("{} beyond the limit of {}, from {} on",
-                                              groupCountText(groups.size() - maxGroups), maxGroups, groups[maxGroups]));
+                                              counted(groups.size() - maxGroups, "group"), maxGroups,
+                                              groups[maxGroups]));
         groups.resize(maxGroups);
     }
     found.askedGroups = groups.size();

@@ -1,5 +1,6 @@
 #include "core/workbench/groups/reset_plan.h"
 
+#include "core/base/strings/counted.h"
 #include "core/value/json_text.h"
 
 #include <fmt/format.h>
@@ -38,7 +39,7 @@ std::string ResetOutcome::summary() const {
         return "nothing was reset";
     }
     if (applied.size() == total) {
-        return fmt::format("reset {} partition{}", total, total == 1 ? "" : "s");
+        return "reset " + counted(total, "partition");
     }
     if (unknown.size() == total) {
         return "the reset may have been applied";

@@ -141,8 +141,4 @@ bool isMissingTopic(const ReadResult<TopicInfo>& topic) {
     return !topic && topic.error().code == error_code::kUnknownTopicOrPartition;
 }
 
-std::string countWithNoun(std::int64_t count, std::string_view noun) {
-    return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
-
 }  // namespace brokerscope

@@ -5,7 +5,6 @@
 #include "core/workbench/client/cluster_client.h"
 #include "core/workbench/preview/write_gate.h"
 
-#include <fmt/format.h>
 #include <map>
 #include <set>
 
@@ -73,7 +72,6 @@ private:
 
 void addPreviewSentence(std::vector<std::string>& all, const std::string& sentence,
                         const char* more = "There are more warnings.");
-bool isMissingTopic(const ReadResult<TopicInfo>& topic);               // not merely unreadable
-std::string countWithNoun(std::int64_t count, std::string_view noun);  // "1 record", "2 records"
+bool isMissingTopic(const ReadResult<TopicInfo>& topic);  // not merely unreadable
 
 }  // namespace brokerscope

@@ -1,5 +1,6 @@
 #include "core/workbench/preview/preview_rules.h"
 
+#include "core/base/strings/counted.h"
 #include "core/net/cluster/coordinator_topic.h"
 #include "core/schema/definitions/embedded_text.h"
 #include "core/value/overlay_values.h"
@@ -173,7 +174,7 @@ void previewRequest(PreviewBuilder& out, const NodeRef& body, bool areResourcesK
         out.warnIrreversible(rule.irreversible);
     }
     if (!rule.verb.empty() && preview.problems.empty()) {
-        preview.action = fmt::format("{} {}", rule.verb, countWithNoun(std::ssize(preview.effects), rule.noun));
+        preview.action = fmt::format("{} {}", rule.verb, counted(std::ssize(preview.effects), rule.noun));
     }
 }
 

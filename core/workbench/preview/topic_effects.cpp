@@ -1,4 +1,5 @@
 #include "core/workbench/preview/topic_effects.h"
+#include "core/base/strings/counted.h"
 #include "core/base/strings/text_scan.h"
 #include "core/payloads/payload_framing.h"
 #include "core/records/record_reader.h"
@@ -101,7 +102,7 @@ private:
 
 // Compaction and transaction markers make the records fewer than the offsets.
 std::string deletedRecordsText(std::uint64_t offsets) {
-    return offsets == 0 ? "no records" : "up to " + countWithNoun(static_cast<std::int64_t>(offsets), "record");
+    return offsets == 0 ? "no records" : "up to " + counted(static_cast<std::int64_t>(offsets), "record");
 }
 
 std::string replicaListText(const std::vector<std::int32_t>& replicas) {
@@ -296,7 +297,7 @@ void previewCreatePartitions(PreviewBuilder& out, const NodeRef& request) {
         const TopicInfo* info = topics.find(name);
         const bool isTooFew = info != nullptr && count <= std::ssize(info->partitions) &&
                               out.isRejected(fmt::format("Topic {} has {} already. Count is the new total.", name,
-                                                         countWithNoun(std::ssize(info->partitions), "partition")));
+                                                         counted(std::ssize(info->partitions), "partition")));
         if (!isTooFew && !topics.warnIfMissing(name)) {
             out.add({"topic " + name, "partitions", topics.partitionCount(name), std::to_string(count)});
         }

@@ -1,5 +1,6 @@
 #include "core/workbench/preview/write_gate.h"
 
+#include "core/base/strings/counted.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/exchange/brokers/named_topic_ids.h"
@@ -277,7 +278,7 @@ std::string writeCountsText(const std::vector<WritePreview>& previews) {
     std::vector<std::string> parts;
     std::ranges::transform(counts, std::back_inserter(parts),
                            [](const auto& entry) { return fmt::format("{} {}", entry.second, entry.first); });
-    return fmt::format("{} ({})", countWithNoun(std::ssize(previews), "write"), fmt::join(parts, ", "));
+    return fmt::format("{} ({})", counted(std::ssize(previews), "write"), fmt::join(parts, ", "));
 }
 
 std::vector<std::string> destinationWarnings(const std::vector<WritePreview>& previews) {

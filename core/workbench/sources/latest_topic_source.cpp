@@ -1,5 +1,7 @@
 #include "core/workbench/sources/latest_topic_source.h"
 
+#include "core/base/strings/counted.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 
@@ -18,8 +20,8 @@ std::optional<FetchProblem> LatestTopicSource::read(const TopicSink& sink) {
     LatestCounts& counts = m_shared.counts;
     if (m_shared.isFull()) {
         const std::uint64_t keys = counts.latest + counts.tombstones;
-        const std::string what = fmt::format("the memory for the latest records of {} key{} ({} bytes)", keys,
-                                             keys == 1 ? "" : "s", m_shared.peakBytes);
+        const std::string what =
+            fmt::format("the memory for the latest records of {} ({} bytes)", counted(keys, "key"), m_shared.peakBytes);
         m_refusal = failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_shared.maxBytes)}).error();
         return FetchProblem{*m_refusal};
     }

@@ -1,5 +1,6 @@
 #include "core/workbench/sources/narrowed_source.h"
 
+#include "core/base/strings/counted.h"
 #include "core/workbench/sources/latest_topic_source.h"
 #include "core/workbench/sources/until_topic_source.h"
 
@@ -22,7 +23,7 @@ std::string omittedRecordsText(const LatestCounts& counts) {
     std::string text;
     const auto add = [&text](std::uint64_t count, std::string_view noun, std::string_view rest) {
         if (count > 0) {
-            text += fmt::format("{}{} {}{}{}", text.empty() ? "" : ", ", count, noun, count == 1 ? "" : "s", rest);
+            text += fmt::format("{}{}{}", text.empty() ? "" : ", ", counted(count, noun), rest);
         }
     };
     add(counts.superseded, "superseded record", "");

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/group_facts.h"
 
+#include "core/base/strings/counted.h"
 #include "core/text/groups/group_labels.h"
 #include "ui/parts/group_words.h"
 
@@ -26,7 +27,7 @@ QStringList groupFacts(const GroupListing* listing, const TimelineSnapshot* time
             facts[0] = QCoreApplication::translate("GroupFacts", "last seen: %1").arg(facts[0]);
         }
         if (listing->row.members > 0) {
-            facts.append(QString::fromStdString(countLabel(static_cast<std::size_t>(listing->row.members), "member")));
+            facts.append(QString::fromStdString(counted(static_cast<std::size_t>(listing->row.members), "member")));
         }
     }
     facts.removeAll(QString());

@@ -1,4 +1,5 @@
 #include "ui/pages/groups/details/selection_details.h"
+#include "core/base/strings/counted.h"
 #include "core/text/groups/finding_text.h"
 
 #include "core/base/saturated.h"
@@ -130,7 +131,7 @@ SelectionDetails silenceDetails(const SilentMember& silent, const MemberLane& la
     addEvidenceDetail(details, silent.commit);
     addDetail(details, DetailTexts::tr("Lag"),
               DetailTexts::tr("%1 in %2")
-                  .arg(grouped(silent.unread), QString::fromStdString(countLabel(silent.partitions, "partition"))));
+                  .arg(grouped(silent.unread), QString::fromStdString(counted(silent.partitions, "partition"))));
     if (silent.sessionMs > 0) {
         addDetail(details, DetailTexts::tr("Session"),
                   DetailTexts::tr("%1 (session.timeout.ms)").arg(spanText(silent.sessionMs)));
