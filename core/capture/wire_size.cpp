@@ -1,6 +1,5 @@
 #include "core/capture/wire_size.h"
 
-#include "core/base/notation/notation_text.h"
 #include "core/base/strings/parse_integer.h"
 #include "core/capture/streams/frame_stream.h"
 #include "core/exchange/summary/rebuilt_exchange.h"

@@ -1,6 +1,7 @@
 #include "core/security/client_config.h"
 
 #include "core/base/strings/properties.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/security/compound_settings.h"
 #include "core/security/config_keys.h"
 #include "core/security/config_providers.h"
@@ -103,7 +104,7 @@ Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::strin
         }
     }
     if (!isJaasOption) {
-        entry.value = std::string(trimBlanks(entry.value));
+        entry.value = std::string(trimmed(entry.value));
     }
     // Addresses are shown and looked up, which must not happen to a secret that is referred to by mistake.
     if (key == "bootstrap.servers" && !std::ranges::all_of(splitList(entry.value, ", \t\r\n"), endsWithPort)) {

@@ -1,6 +1,7 @@
 #include "core/security/oauth_bearer.h"
 
 #include "core/base/strings/base64.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/base/strings/utc_time.h"
 #include "core/security/config_text.h"
 #include "core/security/security_error.h"
@@ -82,7 +83,7 @@ private:
 }  // namespace
 
 Result<BearerToken> BearerToken::of(std::string_view text, std::string source, std::int64_t nowMs) {
-    BearerToken token{std::string(trimBlanks(text)), std::move(source), std::nullopt, {}};
+    BearerToken token{std::string(trimmed(text)), std::move(source), std::nullopt, {}};
     if (token.value.empty() || token.value.size() > kMaxTokenBytes ||
         !std::ranges::all_of(token.value, [](char c) { return c > ' ' && c <= '~'; })) {
         return securityError(MessageId::TokenEndpoint, "No token was returned by " + token.source,

@@ -1,5 +1,7 @@
 #include "core/base/notation/notation_text.h"
 
+#include "core/base/strings/text_conversion.h"
+
 #include <algorithm>
 
 namespace brokerscope::notation {
@@ -15,21 +17,6 @@ std::string excerpt(std::string_view text) {
 }
 
 }  // namespace
-
-std::vector<std::string_view> split(std::string_view text, std::string_view separators) {
-    std::vector<std::string_view> pieces;
-    for (std::size_t at = text.find_first_not_of(separators); at != std::string_view::npos;) {
-        const std::size_t end = text.find_first_of(separators, at);
-        pieces.push_back(text.substr(at, end - at));
-        at = text.find_first_not_of(separators, end);
-    }
-    return pieces;
-}
-
-std::string_view trimmed(std::string_view text, std::string_view characters) {
-    text.remove_prefix(std::min(text.find_first_not_of(characters), text.size()));
-    return text.substr(0, text.find_last_not_of(characters) + 1);
-}
 
 std::string_view before(std::string_view text, std::string_view part) {
     return text.substr(0, static_cast<std::size_t>(part.data() - text.data()));

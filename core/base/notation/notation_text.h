@@ -2,10 +2,8 @@
 
 #include "core/base/error.h"
 
-#include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 // Text helpers that the tokenisers of this folder share.
 namespace brokerscope::notation {
@@ -14,9 +12,6 @@ inline constexpr std::string_view kBlanks = " \t\r\n";
 inline constexpr std::string_view kEllipsis = "...";
 inline constexpr std::string_view kHexDigits = "0123456789abcdefABCDEF";
 
-// The non-empty pieces between any of the separators.
-std::vector<std::string_view> split(std::string_view text, std::string_view separators);
-std::string_view trimmed(std::string_view text, std::string_view characters = kBlanks);
 // `part` is a view into `text`.
 std::string_view before(std::string_view text, std::string_view part);
 std::string_view after(std::string_view text, std::string_view part);

@@ -4,6 +4,7 @@
 #include "core/base/notation/escaped_string.h"
 #include "core/base/notation/notation_text.h"
 #include "core/base/strings/parse_integer.h"
+#include "core/base/strings/text_conversion.h"
 
 #include <algorithm>
 #include <array>

@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/base/notation/notation_text.h"
 #include "core/base/strings/parse_integer.h"
+#include "core/base/strings/text_conversion.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -7,6 +7,7 @@
 #include "core/base/notation/number_list.h"
 #include "core/base/notation/offset_dump.h"
 #include "core/base/strings/base64.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/base/strings/text_scan.h"
 
 #include <algorithm>

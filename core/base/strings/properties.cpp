@@ -83,13 +83,13 @@ std::vector<Property> parseProperties(std::string_view text, PropertySyntax synt
         Property property{.key = {}, .value = {}, .line = number, .position = position, .keyColumn = column};
         if (syntax == PropertySyntax::Librdkafka) {
             const std::size_t equals = std::min(line.find('='), line.size());
-            property.key = trimBlanks(line.substr(0, equals));
+            property.key = trimmed(line.substr(0, equals));
             property.value = line.substr(std::min(equals + 1, line.size()));
         } else {
             readJavaProperty(property, line, text, number);
         }
         if (syntax != PropertySyntax::JavaUntrimmed) {
-            property.value = std::string(trimBlanks(property.value));
+            property.value = std::string(trimmed(property.value));
         }
         properties.push_back(std::move(property));
     }

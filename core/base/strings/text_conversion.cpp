@@ -35,22 +35,38 @@ std::string utf8OfUtf16(std::u16string_view units) {
     return appendUtf16(text, units) ? text : text + "\xef\xbf\xbd";
 }
 
-std::string_view trimBlanks(std::string_view text) {
-    constexpr std::string_view kTrimmed = " \t\f\r\n";
-    const std::size_t first = text.find_first_not_of(kTrimmed);
-    return first == text.npos ? std::string_view() : text.substr(first, text.find_last_not_of(kTrimmed) - first + 1);
+std::string_view trimmed(std::string_view text, std::string_view characters) {
+    text.remove_prefix(std::min(text.find_first_not_of(characters), text.size()));
+    return text.substr(0, text.find_last_not_of(characters) + 1);
+}
+
+std::vector<std::string_view> split(std::string_view text, std::string_view separators, EmptyParts empty) {
+    std::vector<std::string_view> parts;
+    for (std::size_t begin = 0; begin <= text.size();) {
+        std::size_t end = 0;
+        // Searching for one character is several times as fast, which the start of bscope notices.
+        if (separators.size() == 1) {
+            end = text.find(separators.front(), begin);
+        } else {
+            end = text.find_first_of(separators, begin);
+        }
+        end = std::min(end, text.size());
+        if (end > begin || empty == EmptyParts::Keep) {
+            parts.push_back(text.substr(begin, end - begin));
+        }
+        begin = end + 1;
+    }
+    return parts;
 }
 
 std::vector<std::string> splitList(std::string_view text, std::string_view separators) {
-    std::vector<std::string> parts;
-    for (std::size_t at = 0; at < text.size();) {
-        const std::size_t end = std::min(text.find_first_of(separators, at), text.size());
-        if (const std::string_view part = trimBlanks(text.substr(at, end - at)); !part.empty()) {
-            parts.emplace_back(part);
+    std::vector<std::string> items;
+    for (const std::string_view part : split(text, separators)) {
+        if (const std::string_view item = trimmed(part); !item.empty()) {
+            items.emplace_back(item);
         }
-        at = end + 1;
     }
-    return parts;
+    return items;
 }
 
 }  // namespace brokerscope

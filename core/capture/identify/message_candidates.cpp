@@ -2,7 +2,6 @@
 #include "core/base/strings/parse_integer.h"
 #include "core/capture/identify/encoding_repair.h"
 
-#include "core/base/notation/notation_text.h"
 #include "core/base/strings/text_scan.h"
 #include "core/capture/identify/other_readings.h"
 #include "core/capture/identify/plausibility.h"

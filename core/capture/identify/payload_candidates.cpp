@@ -1,8 +1,8 @@
 #include "core/capture/identify/payload_candidates.h"
 
-#include "core/base/notation/notation_text.h"
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/parse_integer.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/base/strings/text_scan.h"
 #include "core/capture/identify/plausibility.h"
 #include "core/codec/byte_writer.h"
@@ -72,19 +72,19 @@ Candidate unknownBytes(ByteView bytes) {
 std::optional<NotationReading> sizeInErrorText(std::string_view text) {
     constexpr std::size_t kMaxErrorText = 8192;
     const std::string lower = text.size() <= kMaxErrorText && isPlainText(asBytes(text)) ? asciiLowered(text) : "";
-    std::string_view digits = notation::trimmed(lower);
+    std::string_view digits = trimmed(lower);
     bool isBare = true;
     // Java, librdkafka, franz-go, sarama.
     for (const std::string_view phrase : {"invalid receive (size =", "invalid response size", "large response size",
                                           "negative response size", "message of length"}) {
         if (const std::size_t at = lower.find(phrase); at != std::string::npos && std::exchange(isBare, false)) {
-            digits = notation::trimmed(std::string_view(lower).substr(at + phrase.size()));
+            digits = trimmed(std::string_view(lower).substr(at + phrase.size()));
             digits = digits.substr(0, digits.find_first_not_of("-0123456789"));
         }
     }
     // Any other client's wording counts if its number spells another protocol.
     if (isBare && (lower.find("size") != std::string::npos || lower.find("length") != std::string::npos)) {
-        for (const std::string_view word : notation::split(lower, " \t\n:=,.()[]")) {
+        for (const std::string_view word : split(lower, " \t\n:=,.()[]")) {
             if (parseInteger<std::int32_t>(word) && sizeInErrorText(word)) {
                 digits = word;
             }

@@ -1,6 +1,5 @@
 #include "core/capture/log_lines/protocol_line.h"
 
-#include "core/base/notation/notation_text.h"
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_scan.h"

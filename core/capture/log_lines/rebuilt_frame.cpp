@@ -1,6 +1,5 @@
 #include "core/capture/log_lines/rebuilt_frame.h"
 
-#include "core/base/notation/notation_text.h"
 #include "core/base/strings/parse_integer.h"
 #include "core/codec/encoder.h"
 #include "core/codec/frame_layouts.h"

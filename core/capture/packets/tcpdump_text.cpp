@@ -3,6 +3,7 @@
 #include "core/base/notation/notation_text.h"
 #include "core/base/notation/offset_dump.h"
 #include "core/base/strings/parse_integer.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/capture/packets/endian_reader.h"
 
 #include <algorithm>
@@ -32,7 +33,7 @@ bool isTcpdumpRow(std::string_view line) {
 
 // Three numbers with a separator: a date or a time of day.
 std::optional<std::array<std::uint16_t, 3>> readTriple(std::string_view word, std::string_view separator) {
-    const auto parts = notation::split(word, separator);
+    const auto parts = split(word, separator);
     std::array<std::uint16_t, 3> numbers{};
     for (std::size_t i = 0; i < numbers.size(); ++i) {
         const auto number = parts.size() == 3 ? parseInteger<std::uint16_t>(parts[i]) : std::nullopt;
@@ -51,12 +52,12 @@ struct PrintedTime {
 
 // "22:13:20.003000", "2023-11-14 22:13:20.003000" or "1700000000.003000" at the start of a line.
 std::optional<PrintedTime> readPrintedTime(std::string_view line) {
-    auto words = notation::split(line.substr(0, 64), " ");
+    auto words = split(line.substr(0, 64), " ");
     if (!words.empty() && parseInteger<std::uint64_t>(words[0])) {
         words.erase(words.begin());  // the packet number of -#
     }
     const auto date = words.size() > 1 ? readTriple(words[0], "-") : std::nullopt;
-    const auto parts = notation::split(words.size() > 1 ? words[date ? 1 : 0] : "", ".");
+    const auto parts = split(words.size() > 1 ? words[date ? 1 : 0] : "", ".");
     if (parts.size() != 2 || (parts[1].size() != 6 && parts[1].size() != 9)) {
         return std::nullopt;
     }
@@ -133,10 +134,9 @@ std::size_t countTcpdumpPackets(std::string_view first) {
     text = text.substr(0, text.find('\0'));
     std::size_t count = 0;
     bool hasSummary = false;
-    for (const std::string_view line : notation::split(text, "\n")) {
-        hasSummary =
-            hasSummary || (line.find(" > ") != std::string_view::npos && !isTcpdumpRow(notation::trimmed(line)));
-        count += hasSummary && notation::trimmed(line).starts_with("0x0000:") ? 1 : 0;
+    for (const std::string_view line : split(text, "\n")) {
+        hasSummary = hasSummary || (line.find(" > ") != std::string_view::npos && !isTcpdumpRow(trimmed(line)));
+        count += hasSummary && trimmed(line).starts_with("0x0000:") ? 1 : 0;
     }
     return count;
 }
@@ -153,7 +153,7 @@ ByteView TcpdumpText::feed(std::string_view bytes) {
         if (end == std::string_view::npos) {
             break;
         }
-        takeLine(notation::trimmed(m_line));
+        takeLine(trimmed(m_line));
         m_line.clear();
         text.remove_prefix(end + 1);
     }
@@ -163,7 +163,7 @@ ByteView TcpdumpText::feed(std::string_view bytes) {
 ByteView TcpdumpText::finish() {
     feed({});
     m_line += m_decoder.decode({}, true);
-    takeLine(notation::trimmed(m_line));
+    takeLine(trimmed(m_line));
     m_line.clear();
     endPacket();
     if (const auto error = std::exchange(m_decoder, {}).error()) {

@@ -1,6 +1,7 @@
 #include "core/exchange/brokers/endpoint.h"
 
 #include "core/base/strings/parse_integer.h"
+#include "core/base/strings/text_conversion.h"
 
 #include <algorithm>
 
@@ -9,15 +10,6 @@ namespace {
 
 std::unexpected<Error> notAnEndpoint(std::string_view text) {
     return failure(MessageId::InvalidValue, {"address", std::string(text), "HOST:PORT"});
-}
-
-std::string_view trimmed(std::string_view text) {
-    constexpr std::string_view kBlanks = " \t\r\n";
-    const std::size_t first = text.find_first_not_of(kBlanks);
-    if (first == std::string_view::npos) {
-        return {};
-    }
-    return text.substr(first, text.find_last_not_of(kBlanks) - first + 1);
 }
 
 }  // namespace

@@ -103,9 +103,8 @@ std::vector<std::string> offsetCells(std::string_view line) {
         }
     }
     std::vector<std::string> cells;
-    std::ranges::transform(best, std::back_inserter(cells), [](std::string_view cell) {
-        return std::string(trimBlanks(csvCellText(trimBlanks(cell))));
-    });
+    std::ranges::transform(best, std::back_inserter(cells),
+                           [](std::string_view cell) { return std::string(trimmed(csvCellText(trimmed(cell)))); });
     while (!cells.empty() && cells.back().empty()) {
         cells.pop_back();
     }
@@ -185,7 +184,7 @@ Result<OffsetFile> parseOffsetTable(std::string_view text, const std::string& gr
         const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
         text.remove_prefix(std::min(text.size(), line.size() + (text.substr(line.size()).starts_with("\r\n") ? 2 : 1)));
         const std::vector<std::string> cells = offsetCells(line);
-        if (cells.empty() || trimBlanks(line).starts_with('#') || line.starts_with("sep=")) {
+        if (cells.empty() || trimmed(line).starts_with('#') || line.starts_with("sep=")) {
             continue;
         }
         if (OffsetColumns::ofHeader(cells)) {
@@ -227,7 +226,7 @@ Result<OffsetFile> parseOffsetFile(std::string_view bytes, const std::string& gr
         return failure(MessageId::Other, {fmt::format("it is larger than {} bytes", kMaxOffsetFileBytes)});
     }
     auto offsets = decodeText(bytes, NonUtf8::Refuse).and_then([&group](const std::string& text) {
-        const bool isJson = trimBlanks(text).starts_with('{') || trimBlanks(text).starts_with('[');
+        const bool isJson = trimmed(text).starts_with('{') || trimmed(text).starts_with('[');
         return isJson ? parseOffsetPlan(text) : parseOffsetTable(text, group);
     });
     if (offsets && offsets->offsets.empty()) {

@@ -4,6 +4,7 @@
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/nearest_name.h"
 #include "core/base/strings/parse_integer.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/requests/assertions/expectation_parser.h"
 #include "core/requests/files/header_draft.h"
 #include "core/requests/files/variable_text.h"
@@ -56,12 +57,6 @@ namespace {
 constexpr std::string_view kHeaderFieldKeys = "header.";
 constexpr std::size_t kApiKeyEnd = 6;   // of a frame: size prefix, API key
 constexpr std::size_t kVersionEnd = 8;  // and version
-
-std::string trimmed(std::string_view text) {
-    const std::size_t first = std::min(text.find_first_not_of(" \t"), text.size());
-    const std::size_t last = text.find_last_not_of(" \t");
-    return std::string(text.substr(first, last == std::string_view::npos ? 0 : last + 1 - first));
-}
 
 // Position of the last word of that name that stands free and in no quotes; npos: none.
 std::size_t lastWord(std::string_view text, std::string_view word) {
@@ -356,12 +351,12 @@ Result<void> RequestHeaders::readExpectation(const std::string& value) {
 
 Result<void> RequestHeaders::readVariable(const std::string& value) {
     const std::size_t equals = value.find('=');
-    const std::string name = trimmed(std::string_view(value).substr(0, equals));
+    const std::string name(trimmed(std::string_view(value).substr(0, equals)));
     if (equals == std::string::npos || !isVariableName(name)) {
         return expectedAt(value, 0, "NAME = PATH, such as member = response.memberId");
     }
     const std::size_t pathAt = std::min(value.find_first_not_of(" \t", equals + 1), value.size());
-    const std::string text = trimmed(std::string_view(value).substr(pathAt));
+    const std::string text(trimmed(std::string_view(value).substr(pathAt)));
     auto path = FilterPath::parse(text);
     if (!path || path->scope == PathScope::Message) {
         return expectedAt(value, pathAt, "a path starting with response., request. or header.");
@@ -397,14 +392,14 @@ Result<void> RequestHeaders::readRetry(const std::string& value) {
     if (!condition) {
         return std::unexpected(movedBy(condition.error(), kWhile.size(), forAt - kWhile.size()));
     }
-    const auto forMs = duration(trimmed(std::string_view(value).substr(forAt + 3, timesEnd - forAt - 3)));
+    const auto forMs = duration(std::string(trimmed(std::string_view(value).substr(forAt + 3, timesEnd - forAt - 3))));
     if (!forMs) {
         return std::unexpected(forMs.error());
     }
     RetryRule rule{std::move(*condition), *forMs};
     rule.isUntil = isUntil;
     if (timesEnd < value.size()) {
-        const auto everyMs = duration(trimmed(std::string_view(value).substr(everyAt + 5)));
+        const auto everyMs = duration(std::string(trimmed(std::string_view(value).substr(everyAt + 5))));
         if (!everyMs) {
             return std::unexpected(everyMs.error());
         }
@@ -426,8 +421,8 @@ Result<void> RequestHeaders::readWhen(const std::string& value) {
     if (at == std::string::npos || !line("when")->value.starts_with("{{")) {
         return failure(MessageId::InvalidValue, {"when", value, "of the form {{variable}} == VALUE"});
     }
-    const std::string actual = trimmed(value.substr(0, at));
-    const std::string wanted = trimmed(value.substr(at + kEquals.size()));
+    const std::string actual(trimmed(value.substr(0, at)));
+    const std::string wanted(trimmed(value.substr(at + kEquals.size())));
     const auto code = parseInteger<std::int16_t>(actual);
     const ErrorCodeInfo* error = code ? m_context.registry->errorCode(*code) : nullptr;
     if (wanted != actual && wanted != '"' + actual + '"' && (error == nullptr || wanted != error->name)) {

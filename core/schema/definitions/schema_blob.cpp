@@ -1,6 +1,7 @@
 #include "core/schema/definitions/schema_blob.h"
 
 #include "core/base/strings/parse_integer.h"
+#include "core/base/strings/text_conversion.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -17,21 +18,9 @@ namespace {
 constexpr std::string_view kMagic = "brokerscope-blob 1\n";
 constexpr std::string_view kPreview = "preview";
 
-std::vector<std::string_view> split(std::string_view text, char separator) {
-    std::vector<std::string_view> parts;
-    for (std::size_t start = 0;;) {
-        const std::size_t end = text.find(separator, start);
-        parts.push_back(text.substr(start, end - start));
-        if (end == text.npos) {
-            return parts;
-        }
-        start = end + 1;
-    }
-}
-
 // schemas/<release>/<component>/<Name>.json
 void readOrigin(std::string_view path, DefinitionHead& head) {
-    const auto folders = split(path, '/');
+    const auto folders = split(path, "/", EmptyParts::Keep);
     head.release = folders.size() > 2 ? folders[1] : std::string_view{};
     head.component = folders.size() > 3 ? folders[2] : std::string_view{};
     head.isPreview = head.release == kPreview;
@@ -52,8 +41,7 @@ bool readHead(const std::vector<std::string_view>& cells, DefinitionHead& head) 
     head.validVersions = *valid;
     head.flexibleVersions = *flexible;
     head.latestVersionUnstable = cells[9] == "1";
-    for (const std::string_view listener :
-         cells[10].empty() ? std::vector<std::string_view>{} : split(cells[10], ',')) {
+    for (const std::string_view listener : split(cells[10], ",")) {
         head.listeners.emplace_back(listener);
     }
     readOrigin(cells[1], head);
@@ -62,7 +50,7 @@ bool readHead(const std::vector<std::string_view>& cells, DefinitionHead& head) 
 
 std::vector<int> releaseNumbers(std::string_view release) {
     std::vector<int> numbers;
-    for (const std::string_view part : split(release, '.')) {
+    for (const std::string_view part : split(release, ".", EmptyParts::Keep)) {
         numbers.push_back(parseInteger<int>(part).value_or(0));
     }
     return numbers;
@@ -71,7 +59,7 @@ std::vector<int> releaseNumbers(std::string_view release) {
 }  // namespace
 
 bool SchemaBlob::readLine(std::string_view line, std::string_view data) {
-    const auto cells = split(line, '\t');
+    const auto cells = split(line, "\t", EmptyParts::Keep);
     const bool isDefinition = cells.size() == 11 && cells[0] == "definition";
     if (!isDefinition && !(cells.size() == 4 && cells[0] == "text")) {
         return false;
@@ -97,7 +85,7 @@ Result<SchemaBlob> SchemaBlob::read(std::string_view blob) {
     }
     SchemaBlob result;
     const std::string_view data = blob.substr(indexEnd + 2);
-    const auto lines = split(blob.substr(0, indexEnd), '\n');
+    const auto lines = split(blob.substr(0, indexEnd), "\n", EmptyParts::Keep);
     for (std::size_t i = 1; i < lines.size(); ++i) {
         if (!result.readLine(lines[i], data)) {
             return failure(MessageId::SchemaUnreadable, {"blob", "line " + std::to_string(i + 1) + " of the index"});

@@ -1,6 +1,7 @@
 #include "core/security/refusals/java_refusals.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/security/compound_settings.h"
 #include "core/security/config_keys.h"
 #include "core/security/config_text.h"
@@ -72,7 +73,7 @@ public:
         std::size_t number = 0;
         for (std::string_view line : physicalLines(file.bytes)) {
             ++number;
-            const std::string_view text = trimBlanks(line);
+            const std::string_view text = trimmed(line);
             const bool isComment = text.starts_with('#') || text.starts_with('!');
             if (!isComment && hasBadUnicodeEscape(line)) {
                 m_found.push_back(m_review.refusal(number, "The Java client refuses \\u without four hex digits",

@@ -1,6 +1,7 @@
 #include "core/security/refusals/librdkafka_refusals.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/security/config_text.h"
 
 #include <algorithm>
@@ -25,7 +26,7 @@ void checkKcatSyntax(const ConfigReview& review, std::vector<ClientRefusal>& fou
     }
     const std::vector<std::string_view> lines = physicalLines(review.file().bytes);
     for (std::size_t i = 0; i < lines.size() && found.empty(); ++i) {
-        const std::string_view line = trimBlanks(lines[i]);
+        const std::string_view line = trimmed(lines[i]);
         const std::size_t equals = line.find('=');
         const bool isEntry = equals != std::string_view::npos && line.find_first_of(" \t:!") > equals;
         if (!line.empty() && !line.starts_with('#') && !isEntry) {

@@ -115,7 +115,7 @@ std::string byteLiteral(ByteView bytes, std::span<const CommentedBytes> runs, So
     const bool isChunked = bytes.size() > syntax.maxChunkBytes;
     std::string text;
     for (const std::string& heading : headings) {
-        text += fmt::format("{} {}\n", trimBlanks(syntax.comment), inertComment(heading));
+        text += fmt::format("{} {}\n", trimmed(syntax.comment), inertComment(heading));
     }
     text += isChunked ? syntax.chunkedOpening : syntax.opening;
     LiteralWriter writer(syntax, text);

@@ -3,6 +3,7 @@
 #include "core/base/hex.h"
 #include "core/base/strings/base64.h"
 #include "core/base/strings/real_number.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/base/strings/utf8.h"
 #include "core/codec/byte_reader.h"
 #include "core/codec/byte_writer.h"
@@ -23,13 +24,6 @@ namespace {
 
 constexpr std::string_view kNullWord = "null";
 constexpr std::size_t kHexInLine = 16;
-
-std::string_view trimmed(std::string_view text) {
-    constexpr std::string_view kBlank = " \t\r\n";
-    const std::size_t first = text.find_first_not_of(kBlank);
-    return first == std::string_view::npos ? std::string_view()
-                                           : text.substr(first, text.find_last_not_of(kBlank) - first + 1);
-}
 
 bool isQuoted(std::string_view text) {
     return text.size() >= 2 && text.front() == '"' && text.back() == '"';

@@ -1,5 +1,6 @@
 #include "core/workbench/config/config_profiles.h"
 
+#include "core/base/strings/text_conversion.h"
 #include "core/security/config_text.h"
 #include "core/workbench/config/placeholders.h"
 #include "core/workbench/config/text_pattern.h"
@@ -14,7 +15,7 @@ namespace {
 bool isConditionMet(const std::string& condition, const std::vector<std::string>& profiles) {
     const auto isMet = [&profiles](const std::string& term) {
         const bool isNegated = term.starts_with('!');
-        return (std::ranges::count(profiles, trimBlanks(std::string_view(term).substr(isNegated ? 1 : 0))) > 0) !=
+        return (std::ranges::count(profiles, trimmed(std::string_view(term).substr(isNegated ? 1 : 0))) > 0) !=
                isNegated;
     };
     return condition.empty() || std::ranges::any_of(splitList(condition, ",|"), [&isMet](const std::string& terms) {

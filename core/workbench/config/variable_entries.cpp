@@ -1,5 +1,6 @@
 #include "core/workbench/config/variable_entries.h"
 
+#include "core/base/strings/text_conversion.h"
 #include "core/security/config_text.h"
 #include "core/workbench/config/text_pattern.h"
 
@@ -82,8 +83,7 @@ ConfigDocument variableEntries(std::string_view text) {
     std::size_t line = 1;
     for (const QRegularExpressionMatch& match : assignmentPattern().matchAll(text)) {
         if (match.hasCaptured(Name)) {
-            entries.push_back(
-                {match.captured(Name).toStdString(), std::string(trimBlanks(assignedValue(match))), line});
+            entries.push_back({match.captured(Name).toStdString(), std::string(trimmed(assignedValue(match))), line});
         }
         line += static_cast<std::size_t>(match.capturedView().count(u'\n'));
     }

@@ -1,5 +1,6 @@
 #include "core/workbench/config/yaml_entries.h"
 
+#include "core/base/strings/text_conversion.h"
 #include "core/security/config_text.h"
 #include "core/security/security_error.h"
 
@@ -97,7 +98,7 @@ private:
         } else if (event.type == YAML_ALIAS_EVENT) {
             append(entries, "", m_anchors[event.anchor]);
         } else if (event.type == YAML_SCALAR_EVENT) {
-            entries.push_back({"", std::string(trimBlanks(event.value)), event.line});
+            entries.push_back({"", std::string(trimmed(event.value)), event.line});
         } else if (event.type == YAML_MAPPING_START_EVENT) {
             entries = mapping(depth);
         } else if (event.type == YAML_SEQUENCE_START_EVENT) {
