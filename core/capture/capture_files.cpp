@@ -146,7 +146,11 @@ Result<void> CaptureFiles::loadKeyLog(const std::string& firstPath) {
     return KeyLog::forCapture(firstPath, m_options.keyLog).transform([&](KeyLog keys) {
         const Limits& limits = m_options.capture.messageLimits;
         // Beside each capture: under its own name if it is compressed, or with it in the archive.
-        for (const std::string& path : m_options.keyLog.empty() ? m_paths : std::vector<std::string>()) {
+        std::span<const std::string> paths;
+        if (m_options.keyLog.empty()) {
+            paths = m_paths;
+        }
+        for (const std::string& path : paths) {
             if (path != firstPath || inspectInput(path, limits, m_options.cancel).value_or(InputInfo()).isUnpacked) {
                 const auto text =
                     openInput(std::string(withoutCompressionSuffix(path)) + ".keylog", limits).and_then(contentOf);

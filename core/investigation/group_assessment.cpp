@@ -92,8 +92,11 @@ std::map<std::string, GroupWarning> warningsByGroup(const InvestigationSnapshot&
         if (finding.severity < Severity::Warning || warning.ageMs > maxAgeMs) {
             continue;
         }
-        for (const std::string& group :
-             finding.subject.group ? std::vector{*finding.subject.group} : finding.affectedGroups) {
+        std::span<const std::string> groups = finding.affectedGroups;
+        if (finding.subject.group) {
+            groups = {&*finding.subject.group, 1};
+        }
+        for (const std::string& group : groups) {
             GroupWarning& shown = warnings.try_emplace(group, warning).first->second;
             shown = std::ranges::min(shown, warning, {}, &GroupWarning::order);
         }

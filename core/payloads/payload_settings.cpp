@@ -73,12 +73,13 @@ std::string PayloadSettings::topicsJson() const {
 }
 
 void PayloadSettings::addTopics(const JsonValue& object) {
-    for (const JsonMember& topic :
-         object.as<JsonValue::Object>() != nullptr ? *object.as<JsonValue::Object>() : JsonValue::Object()) {
-        const auto key = PayloadChoice::parse(memberAs<std::string>(topic.value, "key"));
-        const auto value = PayloadChoice::parse(memberAs<std::string>(topic.value, "value"));
-        if (key && value) {
-            topics[topic.name] = {*key, *value};
+    if (const auto* members = object.as<JsonValue::Object>()) {
+        for (const JsonMember& topic : *members) {
+            const auto key = PayloadChoice::parse(memberAs<std::string>(topic.value, "key"));
+            const auto value = PayloadChoice::parse(memberAs<std::string>(topic.value, "value"));
+            if (key && value) {
+                topics[topic.name] = {*key, *value};
+            }
         }
     }
 }

@@ -253,8 +253,10 @@ QStringList ExplanationPane::fieldLines(const Palette& palette) const {
         std::erase_if(parts, [this](const Explanation& explained) { return explained.node != m_node; });
     }
     // Problems come first, where a compact line has room for them.
-    for (const std::string& remark : parts.empty() ? std::vector<std::string>() : parts.front().remarks) {
-        lines.append(coloured(escaped(remark), palette.error));
+    if (!parts.empty()) {
+        for (const std::string& remark : parts.front().remarks) {
+            lines.append(coloured(escaped(remark), palette.error));
+        }
     }
     if (m_node.parent().isValid()) {
         lines += messageRemarksHtml(root, m_span, palette);

@@ -90,8 +90,10 @@ HexHighlights hexLooks(const OpenDocument& document, BufferId buffer, std::uint6
             addLooks(part->tree, from, to, runs, marks);
         }
         const bool isRemarkedHere = part->parent != nullptr && part->parent->buffer == buffer;
-        for (const Diagnostic& remark : isRemarkedHere ? part->remarks : std::vector<Diagnostic>()) {
-            addMark(marks, remark, from, to);
+        if (isRemarkedHere) {
+            for (const Diagnostic& remark : part->remarks) {
+                addMark(marks, remark, from, to);
+            }
         }
     }
     const auto first = std::ranges::upper_bound(changed, from, {}, &ByteSpan::end);

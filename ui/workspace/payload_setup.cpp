@@ -63,8 +63,10 @@ std::vector<SchemaSource> PayloadSetup::schemaSources(const Source& source) cons
     RegistryAccess access{.config = {},
                           .urls = m_chosen[nameOf(source)][u"schemas"].toString().toStdString(),
                           .limits = m_reading.limits()};
-    for (const std::string& path : source.isLive() ? std::vector<std::string>() : source.files.segments) {
-        access.urls = access.urls.empty() ? schemasBeside(path, access.limits) : access.urls;
+    if (!source.isLive()) {
+        for (const std::string& path : source.files.segments) {
+            access.urls = access.urls.empty() ? schemasBeside(path, access.limits) : access.urls;
+        }
     }
     SchemaSource refusal;
     if (m_settings.bootstrap == m_settings.profile.bootstrap) {

@@ -191,8 +191,10 @@ std::string membersText(const SurveyedGroup& group) {
                        "TARGET-EPOCH", "TARGET-ASSIGNMENT", isMigrating ? "PROTOCOL" : ""});
     for (const MemberStatus& member : group.members) {
         std::string subscription = member.regularExpression.value_or(std::string());
-        for (const std::string& topic : member.topics != nullptr ? *member.topics : std::vector<std::string>()) {
-            subscription += (subscription.empty() ? "" : ",") + topic;
+        if (member.topics != nullptr) {
+            for (const std::string& topic : *member.topics) {
+                subscription += (subscription.empty() ? "" : ",") + topic;
+            }
         }
         std::string assigned = member.isAssignmentRaw
                                    ? std::string()

@@ -246,9 +246,11 @@ std::optional<PartitionName> partitionOf(const std::string& path, const Limits& 
 // The folder of a partition names its topic.
 std::string topicOf(const OffsetsOptions& options, const Limits& limits) {
     std::set<std::string> topics;
-    for (const std::string& path : options.isTopicGiven ? std::vector<std::string>() : options.files) {
-        const auto partition = partitionOf(path, limits);
-        topics.insert(partition ? partition->topic : options.topic);
+    if (!options.isTopicGiven) {
+        for (const std::string& path : options.files) {
+            const auto partition = partitionOf(path, limits);
+            topics.insert(partition ? partition->topic : options.topic);
+        }
     }
     return topics.size() == 1 ? *topics.begin() : options.topic;
 }

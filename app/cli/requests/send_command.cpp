@@ -374,7 +374,10 @@ Result<void> checkRows(const CommandContext& context, const SendPlan& plan, cons
         const FrameFacts header = frameFacts(frame);
         checked = checked.and_then([&] { return check(header.apiKey.value_or(-1), header.apiVersion.value_or(-1)); });
     }
-    for (const auto& version : plan.raw ? std::vector<std::optional<std::int16_t>>() : versions) {
+    if (plan.raw) {
+        return checked;
+    }
+    for (const auto& version : versions) {
         checked =
             checked.and_then([&] { return check(plan.apiKey, version.value_or(source.defaultVersion(plan.apiKey))); });
     }

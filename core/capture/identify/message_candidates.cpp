@@ -406,7 +406,10 @@ private:
     void tryRepairs() {
         constexpr double kRepairCost = 12;
         const auto isGood = [this](const Candidate& one) { return one.isComplete() && 2 * one.cost < m_rawCost; };
-        for (const auto& [tree, layout] : std::ranges::any_of(m_found, isGood) ? Failures() : m_failed) {
+        if (std::ranges::any_of(m_found, isGood)) {
+            return;
+        }
+        for (const auto& [tree, layout] : m_failed) {
             const EncodingRepairs repairs = searchRepairs(m_context.registry, tree, layout).repairs;
             if (repairs.empty() || repairs.front().repaired == nullptr) {
                 continue;

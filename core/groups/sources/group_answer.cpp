@@ -84,8 +84,10 @@ SharedTopology topologyField(const NodeRef& group) {
     for (const NodeRef& subtopology : elementsField(*group.findField("topology"), "subtopologies")) {
         const std::string id = textField(subtopology, "subtopologyId").value_or("");
         const SharedNames sources = namesIn(subtopology, "sourceTopics");
-        for (const std::string& topic : sources ? *sources : std::vector<std::string>()) {
-            readers.emplace(topic, id);
+        if (sources) {
+            for (const std::string& topic : *sources) {
+                readers.emplace(topic, id);
+            }
         }
         for (const NodeRef& topic : elementsField(subtopology, "repartitionSourceTopics")) {
             readers.emplace(textField(topic, "name").value_or(""), id);

@@ -370,11 +370,13 @@ void GroupSources::Builders::learnTopics(const GroupEvent& event) {
     if (topics != nullptr || topology != nullptr) {
         std::set<std::string>& known = subscriptions[event.group];
         const std::size_t before = known.size();
-        for (const std::string& topic : topics != nullptr ? *topics : std::vector<std::string>()) {
-            known.insert(topic);
+        if (topics != nullptr) {
+            known.insert(topics->begin(), topics->end());
         }
-        for (const auto& [topic, reader] : topology != nullptr ? *topology : SharedTopology::element_type()) {
-            known.insert(topic);
+        if (topology != nullptr) {
+            for (const auto& [topic, reader] : *topology) {
+                known.insert(topic);
+            }
         }
         if (known.size() == before) {
             return;

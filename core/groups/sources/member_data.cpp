@@ -59,7 +59,10 @@ std::string hostOf(const JsonValue& object) {
     const auto* members = object.as<JsonValue::Object>();
     std::string host;
     std::string port;
-    for (const JsonMember& member : members != nullptr ? *members : JsonValue::Object{}) {
+    if (members == nullptr) {
+        return {};
+    }
+    for (const JsonMember& member : *members) {
         if (const auto* text = member.value.as<std::string>(); member.name == "host" && text != nullptr) {
             host = *text;
         }
@@ -76,9 +79,11 @@ std::string registryWords(const JsonValue& json) {
         return "schema registry " + host;
     }
     const auto* members = json.as<JsonValue::Object>();
-    for (const JsonMember& member : members != nullptr ? *members : JsonValue::Object{}) {
-        if (const std::string host = hostOf(member.value); !host.empty()) {
-            return "schema registry, leader " + host;
+    if (members != nullptr) {
+        for (const JsonMember& member : *members) {
+            if (const std::string host = hostOf(member.value); !host.empty()) {
+                return "schema registry, leader " + host;
+            }
         }
     }
     return "schema registry";

@@ -294,12 +294,14 @@ void ReplayEvents::sayClassic(const ClassicGroupFact& fact, const ClassicGroupFa
         }
     }
     auto next = kFirstMember + static_cast<std::uint32_t>(fact.members.size());
-    for (const auto& member : before != nullptr ? before->members : decltype(before->members)()) {
-        const auto replacement = member->instanceId ? byInstance.find(*member->instanceId) : byInstance.end();
-        if (replacement != byInstance.end() && replacement->second != member->memberId) {
-            events.from(fact.record, next + 1);
-            events.say(MemberGone{member->memberId, GroupReason::StaticReplaced, {}, replacement->second});
-            ++next;
+    if (before != nullptr) {
+        for (const auto& member : before->members) {
+            const auto replacement = member->instanceId ? byInstance.find(*member->instanceId) : byInstance.end();
+            if (replacement != byInstance.end() && replacement->second != member->memberId) {
+                events.from(fact.record, next + 1);
+                events.say(MemberGone{member->memberId, GroupReason::StaticReplaced, {}, replacement->second});
+                ++next;
+            }
         }
     }
     // The first JoinGroup makes the coordinator write the empty generation 0, which does not end that membership.

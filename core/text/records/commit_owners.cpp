@@ -49,7 +49,11 @@ void CommitOwners::take(const GroupRecord& record, const GroupFact& fact, const 
     } else if (type == GroupRecordType::StreamsTopology) {
         auto& subtopologies = groupOf(record.key.group).subtopologies = {};
         const auto* topology = factOfType<TopologyFact>(fact);
-        for (const Subtopology& one : topology != nullptr ? topology->subtopologies : std::vector<Subtopology>()) {
+        std::span<const Subtopology> parts;
+        if (topology != nullptr) {
+            parts = topology->subtopologies;
+        }
+        for (const Subtopology& one : parts) {
             for (const std::string& topic : one.sourceTopics) {
                 subtopologies[topic] = one.id;
             }

@@ -198,10 +198,12 @@ StateDifference hangingDifference(const ProducerTransaction& hanging, const Told
     difference.source = "DescribeProducers, ListTransactions";
     for (const auto& [partition, state] : states) {
         const auto* replay = dynamic_cast<const TransactionStateReplay*>(state.get());
-        for (const auto& [id, fact] : replay != nullptr ? replay->transactionalIds() : TransactionStateReplay::Ids()) {
-            if (fact->producerId == hanging.producerId) {
-                difference.logged = loggedJson(id, *fact);
-                difference.from = fact->record;
+        if (replay != nullptr) {
+            for (const auto& [id, fact] : replay->transactionalIds()) {
+                if (fact->producerId == hanging.producerId) {
+                    difference.logged = loggedJson(id, *fact);
+                    difference.from = fact->record;
+                }
             }
         }
     }

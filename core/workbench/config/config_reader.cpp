@@ -289,8 +289,10 @@ Result<ConfigReading> readApplicationConfig(const std::string& text, const std::
     if (variant.hasImports) {
         config->addWarning(name + " imports other files, which are not read");
     }
-    for (const FileProperty& entry : answers.contains(kProtocolKey) ? variant.unplaced : std::vector<FileProperty>()) {
-        config->addWarning(OpenSettings::unplacedProblem(entry, name));
+    if (answers.contains(kProtocolKey)) {
+        for (const FileProperty& entry : variant.unplaced) {
+            config->addWarning(OpenSettings::unplacedProblem(entry, name));
+        }
     }
     warnOfDisabledVerification(*config);
     const OpenSettings open(*marked, answers);

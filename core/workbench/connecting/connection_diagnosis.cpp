@@ -251,7 +251,10 @@ std::string_view stepName(ConnectionStep step) {
 
 std::vector<std::string> stepDetail(const ConnectionDiagnosis& diagnosis, ConnectionStep step, std::string_view name) {
     const auto found = std::ranges::find(diagnosis.steps, step, &DiagnosisStep::step);
-    for (const auto& [key, value] : found != diagnosis.steps.end() ? found->details : StepDetails()) {
+    if (found == diagnosis.steps.end()) {
+        return {};
+    }
+    for (const auto& [key, value] : found->details) {
         if (key == name) {
             return stepValueLines(value);
         }

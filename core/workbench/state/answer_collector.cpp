@@ -231,10 +231,12 @@ HangingTransaction withTransactionalIds(const ProducerTransaction& hanging, cons
     HangingTransaction row{hanging};
     for (const auto& [partition, state] : fold.states()) {
         const auto* replay = dynamic_cast<const TransactionStateReplay*>(state.get());
-        for (const auto& [id, fact] : replay != nullptr ? replay->transactionalIds() : TransactionStateReplay::Ids()) {
-            if (fact->producerId == hanging.producerId) {
-                row.transactionalIds.push_back(id);
-                row.record = fact->record;
+        if (replay != nullptr) {
+            for (const auto& [id, fact] : replay->transactionalIds()) {
+                if (fact->producerId == hanging.producerId) {
+                    row.transactionalIds.push_back(id);
+                    row.record = fact->record;
+                }
             }
         }
     }

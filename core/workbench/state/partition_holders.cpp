@@ -47,8 +47,10 @@ public:
 private:
     // That reads the topic; empty: none is known to.
     std::string subtopologyOf(const std::string& topic) const {
-        for (const Subtopology& one :
-             m_group.topology != nullptr ? m_group.topology->subtopologies : std::vector<Subtopology>()) {
+        if (m_group.topology == nullptr) {
+            return {};
+        }
+        for (const Subtopology& one : m_group.topology->subtopologies) {
             if (std::ranges::find(one.sourceTopics, topic) != one.sourceTopics.end() ||
                 std::ranges::find(one.repartitionSourceTopics, topic, &TopologyTopic::name) !=
                     one.repartitionSourceTopics.end()) {

@@ -16,9 +16,11 @@ void BrokerTableModel::setSnapshot(std::shared_ptr<const ClusterSnapshot> snapsh
     beginResetModel();
     m_snapshot = std::move(snapshot);
     m_led.clear();
-    for (const TopicInfo& topic : m_snapshot != nullptr ? m_snapshot->topics : std::vector<TopicInfo>()) {
-        for (const PartitionInfo& partition : topic.partitions) {
-            ++m_led[partition.leader];
+    if (m_snapshot != nullptr) {
+        for (const TopicInfo& topic : m_snapshot->topics) {
+            for (const PartitionInfo& partition : topic.partitions) {
+                ++m_led[partition.leader];
+            }
         }
     }
     endResetModel();

@@ -236,8 +236,10 @@ bool GroupsLink::addTo(SaveContent& content) const {
             view.findings->push_back({finding});
         }
     }
-    for (const auto& [group, lags] : snapshot.lags ? *snapshot.lags : std::map<std::string, LagHistory>()) {
-        view.lags.insert(view.lags.end(), lags.begin(), lags.end());
+    if (snapshot.lags) {
+        for (const auto& [group, lags] : *snapshot.lags) {
+            view.lags.insert(view.lags.end(), lags.begin(), lags.end());
+        }
     }
     content.evidence = {feed->files(), {}, feed->isLive(), m_context.limits()};
     return !feed->isReading();

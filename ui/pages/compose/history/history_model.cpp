@@ -109,8 +109,10 @@ std::vector<HistoryModel::Row> HistoryModel::wantedRows() {
             rows.push_back({id});
         } else if (id == series->second.back()) {
             rows.push_back({HistoryId::None, series->first});
-            for (const HistoryId one : m_expanded.contains(series->first) ? series->second : std::vector<HistoryId>()) {
-                rows.push_back({one, series->first});
+            if (m_expanded.contains(series->first)) {
+                for (const HistoryId one : series->second) {
+                    rows.push_back({one, series->first});
+                }
             }
         }
     }

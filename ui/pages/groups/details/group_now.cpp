@@ -171,7 +171,10 @@ std::vector<GroupNow::TaskCopy> GroupNow::copiesOf(std::uint32_t lane, std::int6
     const GroupLanes& lanes = m_timeline->lanes;
     const auto task = GroupTasks(*m_timeline).ofLane(lanes.partitions[lane]);
     std::vector<TaskCopy> copies;
-    for (const std::uint32_t index : task ? m_tasks.at(*task) : std::vector<std::uint32_t>()) {
+    if (!task) {
+        return copies;
+    }
+    for (const std::uint32_t index : m_tasks.at(*task)) {
         const TaskRole role = lanes.partitions[index].role;
         for (const OwnershipInterval& held : lanes.partitions[index].intervals) {
             if (held.span.contains(timeMs) && held.owner != MemberIndex::None &&

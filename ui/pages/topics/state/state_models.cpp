@@ -109,10 +109,12 @@ void StateFactModel::setFacts(const std::optional<StateObject>& object, const Ob
                                                      : tr("snapshot %1").arg(fact.from.checkpoint),
                           fact.from.checkpoint < 0 ? fact.from.offset : -1, isChanged});
     };
-    for (const StateFact& fact : object ? object->facts : std::vector<StateFact>()) {
-        const auto change = changes.find(fact.path);
-        const bool isChanged = change != changes.end();
-        add(fact.path, &fact, isChanged && change->second->before ? &*change->second->before : nullptr, isChanged);
+    if (object) {
+        for (const StateFact& fact : object->facts) {
+            const auto change = changes.find(fact.path);
+            const bool isChanged = change != changes.end();
+            add(fact.path, &fact, isChanged && change->second->before ? &*change->second->before : nullptr, isChanged);
+        }
     }
     for (const auto& [path, change] : changes) {
         if (!change->after) {
