@@ -82,7 +82,10 @@ void checkFilters(const SharedTopicPiece& piece, const TopicRowContext& context)
         const auto filter = parseRowFilter(text, context);
         TopicRowFields fields(context);
         if (filter) {
-            check(matchingRows(*filter, *piece, fields).size() <= piece->rows.size());
+            for (const TopicRow& row : piece->rows) {
+                fields.setRow(*piece, row);
+                std::ignore = filter->matches(fields);
+            }
         }
     }
 }

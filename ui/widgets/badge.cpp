@@ -31,12 +31,6 @@ void Badge::setText(const QString& text) {
     update();
 }
 
-void Badge::setKind(StatusKind kind) {
-    m_kind = kind;
-    updateAccessibleText();
-    update();
-}
-
 void Badge::updateAccessibleText() {
     setAccessibleName(m_text);
     setAccessibleDescription(statusName(m_kind));

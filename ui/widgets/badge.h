@@ -15,7 +15,6 @@ public:
 
     void setText(const QString& text);
     const QString& text() const { return m_text; }
-    void setKind(StatusKind kind);
     StatusKind kind() const { return m_kind; }
 
     QSize sizeHint() const override;

@@ -41,7 +41,7 @@ struct InfoLine {
     bool hasCause = false;  // then it includes the failure, if there is one
 };
 
-// exchangeInfo(), after the cause and the peer's reaction if there is a cause.
+// exchangeInfoOfTrees(), after the cause and the peer's reaction if there is a cause.
 InfoLine infoWithCause(const SchemaRegistry& registry, const Exchange& exchange, const ExchangeTreesToRead& trees,
                        const Limits& limits = {});
 InfoLine infoWithCause(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice,

@@ -264,13 +264,6 @@ Result<void> ExchangeHistory::clear() {
     return noted(writeAnew({}));
 }
 
-Result<void> ExchangeHistory::setLimits(const HistoryLimits& limits) {
-    const std::lock_guard lock(m_mutex);
-    m_options.limits = limits;
-    evict();
-    return noted(writeAnewIfMuchIsGone());
-}
-
 HistoryStatus ExchangeHistory::status() const {
     const std::lock_guard lock(m_mutex);
     return {m_options.limits, m_entries.size(), m_bytes, m_file ? m_file->size() : 0, m_evicted, m_error};

@@ -63,8 +63,6 @@ public:
     Result<void> remove(const std::vector<HistoryId>& ids);
     Result<void> clear();
 
-    // Evicts at once what is too much. Errors: as remove(), of writing the file anew; the list is bounded all the same.
-    Result<void> setLimits(const HistoryLimits& limits);
     HistoryStatus status() const;
     // What could not be read when it was opened; spans are of the file.
     const std::vector<Diagnostic>& diagnostics() const { return m_diagnostics; }

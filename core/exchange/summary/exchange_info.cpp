@@ -238,12 +238,6 @@ private:
 
 }  // namespace
 
-std::string exchangeInfo(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice,
-                         const Limits& limits) {
-    return exchangeInfoOfTrees(registry, exchange, requestTree(registry, exchange, choice, limits),
-                               responseTree(registry, exchange, choice, limits));
-}
-
 std::string exchangeInfoOfTrees(const SchemaRegistry& registry, const Exchange& exchange,
                                 const std::shared_ptr<const ValueTree>& request,
                                 const std::shared_ptr<const ValueTree>& response) {

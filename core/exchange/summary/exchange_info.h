@@ -9,10 +9,7 @@ namespace brokerscope {
 // unescaped, and no secrets. A response that does not decode adds nothing. Empty: there is nothing to report. Any
 // thread.
 // It is computed when it is shown. Every API that clients or operators send needs a template.
-std::string exchangeInfo(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& choice = {},
-                         const Limits& limits = {});
-
-// The same from the exchange's trees; null where it has no such message.
+// A tree is null where the exchange has no such message.
 std::string exchangeInfoOfTrees(const SchemaRegistry& registry, const Exchange& exchange,
                                 const std::shared_ptr<const ValueTree>& request,
                                 const std::shared_ptr<const ValueTree>& response);

@@ -8,7 +8,7 @@ namespace brokerscope {
 namespace {
 
 // Intervals of a partition may overlap, so that the last one that began is looked for, and those before it.
-std::vector<MemberIndex> ownersAt(const PartitionLane& lane, std::int64_t timeMs, bool& isUnowned) {
+std::vector<MemberIndex> ownersAt(const PartitionLane& lane, std::int64_t timeMs) {
     std::vector<MemberIndex> owners;
     const auto after = std::ranges::upper_bound(lane.intervals, timeMs, {},
                                                 [](const OwnershipInterval& interval) { return interval.span.fromMs; });
@@ -16,7 +16,6 @@ std::vector<MemberIndex> ownersAt(const PartitionLane& lane, std::int64_t timeMs
         if (!interval->span.contains(timeMs)) {
             continue;
         }
-        isUnowned = isUnowned || interval->ownership == Ownership::Unowned;
         if (interval->owner != MemberIndex::None) {
             owners.push_back(interval->owner);
         }
@@ -68,44 +67,13 @@ std::vector<MemberAt> membersAt(const TimelineSnapshot& timeline, std::int64_t t
     return members;
 }
 
-GroupMoment momentOf(const TimelineSnapshot& timeline, std::int64_t timeMs) {
-    const GroupLanes& lanes = timeline.lanes;
-    GroupMoment moment;
-    moment.timeMs = timeMs;
-    if (isBlindAt(timeline, timeMs)) {
-        moment.certainty = Certainty::Blind;
-        return moment;
-    }
-    const std::size_t state = firstEndingAfter(lanes.states, timeMs);
-    if (state < lanes.states.size() && lanes.states[state].span.contains(timeMs)) {
-        moment.state = lanes.states[state].state;
-        moment.epoch = lanes.states[state].epoch;
-        moment.assignmentEpoch = lanes.states[state].assignmentEpoch;
-        moment.certainty = lanes.states[state].span.certainty;
-    }
-    for (const MemberAt& one : membersAt(timeline, timeMs)) {
-        moment.members.push_back(
-            {one.member, lanes.members[static_cast<std::size_t>(one.member)].intervals[one.interval]});
-    }
-    for (std::size_t i = 0; i < lanes.partitions.size(); ++i) {
-        bool isUnowned = false;
-        ownersAt(lanes.partitions[i], timeMs, isUnowned);
-        if (isUnowned && lanes.partitions[i].role == TaskRole::Active) {
-            moment.unowned.push_back(PartitionIndex{static_cast<std::uint32_t>(i)});
-        }
-    }
-    return moment;
-}
-
 std::vector<AssignmentDifference> differences(const TimelineSnapshot& timeline, std::int64_t fromMs,
                                               std::int64_t toMs) {
     const GroupLanes& lanes = timeline.lanes;
     std::vector<AssignmentDifference> found;
     for (std::size_t i = 0; i < lanes.partitions.size(); ++i) {
-        bool isUnowned = false;
-        AssignmentDifference one{PartitionIndex{static_cast<std::uint32_t>(i)},
-                                 ownersAt(lanes.partitions[i], fromMs, isUnowned),
-                                 ownersAt(lanes.partitions[i], toMs, isUnowned)};
+        AssignmentDifference one{PartitionIndex{static_cast<std::uint32_t>(i)}, ownersAt(lanes.partitions[i], fromMs),
+                                 ownersAt(lanes.partitions[i], toMs)};
         if (people(lanes, one.before) != people(lanes, one.after)) {
             found.push_back(std::move(one));
         }

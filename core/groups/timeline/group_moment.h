@@ -3,7 +3,6 @@
 #include "core/groups/timeline/timeline_snapshot.h"
 
 #include <cstdint>
-#include <string>
 #include <vector>
 
 namespace brokerscope {
@@ -21,25 +20,6 @@ std::vector<MemberAt> membersAt(const TimelineSnapshot& timeline, std::int64_t t
 
 // Before the first event, or while no source could see.
 bool isBlindAt(const TimelineSnapshot& timeline, std::int64_t timeMs);
-
-struct MemberMoment {
-    MemberIndex member = MemberIndex::None;
-    MemberInterval as;  // its span tells how sure it is
-};
-
-// The group at one moment, for tables and comparisons.
-struct GroupMoment {
-    std::int64_t timeMs = 0;
-    std::string state;  // empty: not known
-    std::int32_t epoch = -1;
-    std::int32_t assignmentEpoch = -1;
-    std::vector<MemberMoment> members;    // those in the group, in the order of their lanes
-    std::vector<PartitionIndex> unowned;  // active ones
-    Certainty certainty = Certainty::Observed;
-};
-
-// By halving in every lane. A moment before the first event or in a total blind period is Blind and has no members.
-GroupMoment momentOf(const TimelineSnapshot& timeline, std::int64_t timeMs);
 
 struct AssignmentDifference {
     PartitionIndex partition = PartitionIndex::None;

@@ -1,8 +1,6 @@
 #include "core/workbench/files/file_reading.h"
 
 #include "core/base/files/input_path.h"
-#include "core/capture/capture_files.h"
-#include "core/investigation/topic_files/capture_tally.h"
 #include "core/storage/files/log_check.h"
 #include "core/storage/files/log_file.h"
 #include "core/storage/files/log_folder.h"
@@ -177,21 +175,6 @@ void readAllEntries(QPromise<EntryPiece>& promise, const FileEntry& file, const 
     collector.finish(**reader, check ? check->finish() : std::vector<Diagnostic>());
 }
 
-// Reads a capture or recording piece by piece and puts its exchanges into the store.
-void storeCaptures(QPromise<CapturePiece>& promise, CaptureFiles& files, ExchangeStore& store) {
-    CaptureTally tally;
-    files.readAll([&](CaptureOutput output) {
-        tally.add(output, files);
-        for (CapturedExchange& captured : output.exchanges) {
-            store.append(std::move(captured.exchange));
-        }
-        promise.addResult(tally.total());
-        return !promise.isCanceled();
-    });
-    tally.endStream(files, promise.isCanceled());
-    promise.addResult(tally.total());
-}
-
 }  // namespace
 
 QFuture<BatchPiece> readBatches(const std::string& path, const Limits& limits,
@@ -214,20 +197,6 @@ std::optional<FileStand> standOf(const std::string& path) {
 QFuture<EntryPiece> readEntries(const FileEntry& file, const Limits& limits) {
     return startFileTask<EntryPiece>(
         [file, limits](QPromise<EntryPiece>& promise) { readAllEntries(promise, file, limits); });
-}
-
-QFuture<CapturePiece> readCaptures(std::vector<std::string> paths, const SchemaRegistry& registry,
-                                   std::shared_ptr<ExchangeStore> store, const Limits& limits) {
-    return startFileTask<CapturePiece>(
-        [paths = std::move(paths), &registry, store = std::move(store), limits](QPromise<CapturePiece>& promise) {
-            CaptureFilesOptions options;
-            options.capture.messageLimits = limits;
-            if (const auto files = CaptureFiles::open(registry, paths, std::move(options))) {
-                storeCaptures(promise, **files, *store);
-            } else {
-                promise.addResult(CapturePiece{failed(files.error())});
-            }
-        });
 }
 
 }  // namespace brokerscope

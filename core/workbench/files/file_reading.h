@@ -1,7 +1,6 @@
 #pragma once
 
 #include "core/base/limits.h"
-#include "core/exchange/exchange_store.h"
 #include "core/investigation/topic_files/file_entry.h"
 #include "core/investigation/topic_files/file_progress.h"
 #include "core/storage/files/batch_outline.h"
@@ -60,10 +59,5 @@ struct EntryPiece {
 };
 // The entries of an index, snapshot, checkpoint or state file; those of an index are checked against the log beside it.
 QFuture<EntryPiece> readEntries(const FileEntry& file, const Limits& limits = {});
-
-// The exchanges of captures or recordings as one stream (CaptureFiles), appended to the store. The registry must
-// outlive the work.
-QFuture<CapturePiece> readCaptures(std::vector<std::string> paths, const SchemaRegistry& registry,
-                                   std::shared_ptr<ExchangeStore> store, const Limits& limits = {});
 
 }  // namespace brokerscope

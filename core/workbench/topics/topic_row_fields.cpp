@@ -371,16 +371,4 @@ void TopicRowFields::visitPath(const FilterPath& path, const FieldVisitor& visit
     }
 }
 
-std::vector<std::uint32_t> matchingRows(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
-                                        const CancelToken& cancel) {
-    std::vector<std::uint32_t> found;
-    for (std::uint32_t i = 0; i < piece.rows.size() && !cancel.isCancelled(); ++i) {
-        fields.setRow(piece, piece.rows[i]);
-        if (filter.matches(fields)) {
-            found.push_back(i);
-        }
-    }
-    return found;
-}
-
 }  // namespace brokerscope

@@ -53,11 +53,10 @@ public:
     TopicRowFields& operator=(const TopicRowFields&) = delete;
     ~TopicRowFields() override;
 
-    // Pieces outlive what is asked about them, or until forgetPieces().
+    // Pieces outlive what is asked about them.
     void setRow(const TopicPiece& piece, const TopicRow& row);
     // Only the texts that a filter asks for are made.
     void setRow(PendingRow& row);
-    void forgetPieces() { m_cursor.forget(); }
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override;
     void visitPath(const FilterPath& path, const FieldVisitor& visit) const override;
     void visitTexts(std::span<const std::size_t> columns, std::string_view word,
@@ -98,9 +97,5 @@ private:
     std::unique_ptr<FlatRecordText> m_flat;
     mutable bool m_lackedSchema = false;
 };
-
-// The rows of a piece that the filter lets through, by their numbers; where it is cancelled those found so far.
-std::vector<std::uint32_t> matchingRows(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
-                                        const CancelToken& cancel = {});
 
 }  // namespace brokerscope

@@ -21,7 +21,6 @@ public:
 
     QWidget& widget() const override { return *m_page; }
     GroupsLink& link() const { return *m_link; }
-    GroupAlerts& alerts() { return m_alerts; }
     int problemCount() const override { return m_alerts.count(); }
     void restore(const WindowSettings& settings) override;
     void store(WindowSettings& settings) const override;

@@ -34,7 +34,6 @@ public:
     QString summary() const;
     QString omissions() const;
     QTableView& table() const { return *m_table; }
-    QPushButton& refreshButton() const { return *m_refresh; }
 
 protected:
     void showEvent(QShowEvent* event) override;

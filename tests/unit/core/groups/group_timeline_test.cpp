@@ -301,7 +301,7 @@ TEST(GroupTimeline, StuckInAssigningShowsWhatNobodyOwns) {
     const GroupTimeline timeline = timelineOf(story.events());
     EXPECT_EQ(timeline.rebalances().back().span.toMs, kStillGoing);
     EXPECT_EQ(laneText(timeline, 3, 0), "A 1000-5000 | B 5000-10000 | none 10000-");
-    EXPECT_EQ(momentOf(*timeline.snapshot(), 20'000).unowned.size(), 3u);
+    EXPECT_EQ(laneText(timeline, 5, 0), laneText(timeline, 3, 0));
 }
 
 TEST(GroupTimeline, ShareGroupsHaveSeveralOwners) {
@@ -324,7 +324,7 @@ TEST(GroupTimeline, AGroupThatIsMadeAgainBeginsAnew) {
     EXPECT_EQ(timeline.rebalances().back().epochAfter, 2);
     EXPECT_EQ(timeline.lanes().states[1].span.toMs, 6'000);
     EXPECT_EQ(laneText(timeline, 0, 0), "A 1000-5000 | none 5000-6000 | N 8000-");
-    EXPECT_EQ(momentOf(*timeline.snapshot(), 7'000).state, "");
+    EXPECT_EQ(timeline.lanes().states[2].span.fromMs, 8'000);
 }
 
 // The tail of __consumer_offsets begins in the middle: its first record of a group may be any member's commit.
@@ -381,7 +381,7 @@ TEST(GroupTimeline, AGroupThatNeverWasIsNotDeleted) {
     story.type(GroupType::Consumer).at(2'000).group("Stable", 2, 2).member(has("A", 2, {0})).roster({"A"});
     timeline = timelineOf(story.events());
     EXPECT_EQ(lastTrigger(timeline).reason, GroupReason::Joined);
-    EXPECT_EQ(momentOf(*timeline.snapshot(), 2'000).members.size(), 1u);
+    EXPECT_EQ(membersAt(*timeline.snapshot(), 2'000).size(), 1u);
 }
 
 TEST(GroupTimeline, ARecreatedTopicKeepsItsLanesAndIsMarked) {
@@ -483,9 +483,9 @@ TEST(GroupTimeline, LostConnectionIsABlindPeriodAndGoesOn) {
     EXPECT_EQ(timeline.lanes().blind[0].span.fromMs, 1'500);
     EXPECT_EQ(timeline.lanes().blind[0].span.toMs, 9'000);
     EXPECT_TRUE(timeline.lanes().blind[0].isTotal);
-    EXPECT_EQ(momentOf(*timeline.snapshot(), 5'000).certainty, Certainty::Blind);
-    EXPECT_TRUE(momentOf(*timeline.snapshot(), 5'000).members.empty());
-    EXPECT_EQ(momentOf(*timeline.snapshot(), 9'500).members.size(), 1u);
+    EXPECT_TRUE(isBlindAt(*timeline.snapshot(), 5'000));
+    EXPECT_TRUE(membersAt(*timeline.snapshot(), 5'000).empty());
+    EXPECT_EQ(membersAt(*timeline.snapshot(), 9'500).size(), 1u);
 }
 
 // An answer that was computed before the records that came first is old, and changes nothing.
@@ -582,7 +582,7 @@ TEST(GroupTimeline, FinishEndsWhatWasOpen) {
     timeline.advance(3'000);
     timeline.finish();
     EXPECT_EQ(timeline.lanes().members[0].intervals[0].span.toMs, 3'001);
-    EXPECT_EQ(momentOf(*timeline.snapshot(), 3'000).members.size(), 1u);
+    EXPECT_EQ(membersAt(*timeline.snapshot(), 3'000).size(), 1u);
 }
 
 TEST(GroupTimeline, EventsOfOtherGroupsAreIgnored) {

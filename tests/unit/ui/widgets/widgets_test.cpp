@@ -278,9 +278,10 @@ TEST_F(WidgetsTest, BadgeWearsItsKind) {
     EXPECT_TRUE(hasPixel(badge, Palette::light().warning));
     EXPECT_EQ(badge.accessibleName(), QStringLiteral("2 warnings"));
     EXPECT_EQ(badge.accessibleDescription(), QStringLiteral("warning"));
-    badge.setKind(StatusKind::Error);
-    EXPECT_TRUE(hasPixel(badge, Palette::light().error));
-    EXPECT_EQ(badge.accessibleDescription(), QStringLiteral("error"));
+    Badge error(QStringLiteral("1 error"), StatusKind::Error);
+    error.resize(error.sizeHint());
+    EXPECT_TRUE(hasPixel(error, Palette::light().error));
+    EXPECT_EQ(error.accessibleDescription(), QStringLiteral("error"));
     const int width = badge.sizeHint().width();
     badge.setText(QStringLiteral("2"));
     EXPECT_LT(badge.sizeHint().width(), width);

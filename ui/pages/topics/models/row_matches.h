@@ -9,7 +9,7 @@ namespace brokerscope {
 // this returns the outcomes with which the row matches. Any thread.
 RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowFields& fields);
 
-// As matchingRows(), with those outcomes.
+// The rows that match, with those outcomes. After a cancellation, those found so far.
 std::vector<RecordLines::Match> rowMatches(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
                                            const CancelToken& cancel);
 

@@ -157,12 +157,13 @@ TEST_F(History, BytesAreBoundedToo) {
         one = history->status().bytes;
     }
     std::filesystem::remove(m_path);
-    const auto history = open({100, 2 * one});
-    add(*history, {1, 2, 3});
-    EXPECT_THAT(correlationIds(*history), ElementsAre(2, 3));
-    EXPECT_EQ(history->status().bytes, 2 * one);
-    ASSERT_TRUE(history->setLimits({100, one / 2}));
-    EXPECT_THAT(correlationIds(*history), ElementsAre(3)) << "the newest is kept, however large";
+    {
+        const auto history = open({100, 2 * one});
+        add(*history, {1, 2, 3});
+        EXPECT_THAT(correlationIds(*history), ElementsAre(2, 3));
+        EXPECT_EQ(history->status().bytes, 2 * one);
+    }
+    EXPECT_THAT(correlationIds(*open({100, one / 2})), ElementsAre(3)) << "the newest is kept, however large";
 }
 
 TEST_F(History, LimitsHoldWhenItIsOpenedAgain) {

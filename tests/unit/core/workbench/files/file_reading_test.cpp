@@ -3,7 +3,6 @@
 #include "core/base/hex.h"
 #include "core/investigation/topic_files/file_listing.h"
 #include "tests/support/temporary_path.h"
-#include "tests/unit/core/exchange/recording/recorded_run.h"
 #include "tests/unit/core/records/case_bytes.h"
 
 #include <filesystem>
@@ -69,37 +68,6 @@ TEST(FileReading, BatchesComeWithTheirPlaces) {
     EXPECT_FALSE(pieces.back().progress.failure);
 }
 
-// A recording opens where captures do.
-TEST(FileReading, RecordingsGiveTheirExchanges) {
-    testing::RecordedRun run;
-    run.apiVersions(1);
-    run.authenticate(true);
-    const std::string path = temporaryPath("kept.bsrec").string();
-    {
-        const auto recording = RecordingWriter::open(path, SchemaRegistry::embedded(), {}).value();
-        for (const auto& exchange : run.exchanges.since({})) {
-            recording->record(exchange);
-        }
-    }
-    const auto files = listFiles(path).value();
-    EXPECT_EQ(files.front().content, FileContent::Capture);
-    EXPECT_EQ(files.front().phrase(), "a recording");
-    const auto store = std::make_shared<ExchangeStore>();
-    const auto pieces = piecesOf(readCaptures({path}, SchemaRegistry::embedded(), store));
-    ASSERT_FALSE(pieces.empty());
-    EXPECT_EQ(pieces.back().exchanges, 2u);
-    EXPECT_EQ(pieces.back().connections, 1u);
-    EXPECT_EQ(pieces.back().remarks, 0u);
-    EXPECT_EQ(pieces.back().progress.read, pieces.back().progress.size);
-    EXPECT_FALSE(pieces.back().progress.failure);
-    ASSERT_EQ(store->since({}).size(), 2u);
-    EXPECT_EQ(store->since({}).back()->apiKey, 36);
-    std::filesystem::resize_file(path, std::filesystem::file_size(path) - 3);
-    const CapturePiece cut = piecesOf(readCaptures({path}, SchemaRegistry::embedded(), store)).back();
-    EXPECT_NE(cut.firstRemarks.at(0).find("byte"), std::string::npos) << cut.firstRemarks[0];
-    std::filesystem::remove(path);
-}
-
 TEST(FileReading, WhatIsNotThereIsSaid) {
     const auto pieces = piecesOf(readBatches(temporaryPath("nothing.log").string()));
     ASSERT_EQ(pieces.size(), 1u);
@@ -135,33 +103,6 @@ TEST(FileReading, AListIsIncompleteOnlyAboveItsLimit) {
         EXPECT_EQ(rows, kMostEntries);
         EXPECT_EQ(pieces.back().progress.isCut, count > kMostEntries);
     }
-}
-
-TEST(FileReading, ACaptureFillsAStore) {
-    const auto store = std::make_shared<ExchangeStore>();
-    const auto pieces = piecesOf(
-        readCaptures({BROKERSCOPE_SOURCE_DIR "/tests/unit/core/capture/kcat.pcap"}, SchemaRegistry::embedded(), store));
-    ASSERT_FALSE(pieces.empty());
-    EXPECT_FALSE(pieces.back().progress.failure);
-    EXPECT_GT(pieces.back().exchanges, 0u);
-    EXPECT_EQ(store->status().kept, pieces.back().exchanges);
-    EXPECT_EQ(pieces.back().progress.read, pieces.back().progress.size);
-}
-
-TEST(FileReading, ACaptureWithoutKafkaSaysWhy) {
-    const std::string path = temporaryPath("empty.pcap").string();
-    write(path, ByteBuffer{0xd4, 0xc3, 0xb2, 0xa1, 2, 0, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 4, 0, 1, 0, 0, 0});
-    const auto pieces = piecesOf(readCaptures({path}, SchemaRegistry::embedded(), std::make_shared<ExchangeStore>()));
-    ASSERT_EQ(pieces.back().skipped.size(), 1U);
-    EXPECT_TRUE(pieces.back().skipped.front().starts_with("no Kafka traffic: "));
-}
-
-TEST(FileReading, WhatIsNoCaptureIsSaid) {
-    const std::string path = temporaryPath("no.pcap").string();
-    write(path, asBytes("this is no capture at all"));
-    const auto pieces = piecesOf(readCaptures({path}, SchemaRegistry::embedded(), std::make_shared<ExchangeStore>()));
-    ASSERT_FALSE(pieces.empty());
-    EXPECT_TRUE(pieces.back().progress.failure);
 }
 
 }  // namespace

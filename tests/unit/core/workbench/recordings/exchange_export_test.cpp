@@ -2,10 +2,10 @@
 
 #include "core/base/hex.h"
 #include "core/capture/recorded_exchanges.h"
-#include "core/workbench/files/file_reading.h"
 #include "core/workbench/recordings/replay_task.h"
 #include "core/workbench/workbench.h"
 #include "tests/support/temporary_path.h"
+#include "tests/unit/core/capture/exchanges_in_file.h"
 
 #include <filesystem>
 #include <fstream>
@@ -65,12 +65,7 @@ protected:
         return {std::istreambuf_iterator<char>(file), {}};
     }
     // How many exchanges the file has, read as whatever it is.
-    std::vector<std::shared_ptr<const Exchange>> readAgain() const {
-        auto store = std::make_shared<ExchangeStore>();
-        auto reading = readCaptures({path.string()}, SchemaRegistry::embedded(), store);
-        reading.waitForFinished();
-        return store->since(ExchangeId::None);
-    }
+    std::vector<std::shared_ptr<const Exchange>> readAgain() const { return testing::exchangesInFile(path.string()); }
 
     std::filesystem::path path = temporaryPath("export");
 };

@@ -171,9 +171,10 @@ std::vector<bool> searchedMatches(const Filter& filter, const TopicPiece& rows, 
 
 std::vector<bool> storedMatches(const Filter& filter, const TopicPiece& rows, const TopicRowContext& context) {
     TopicRowFields fields(context);
-    std::vector<bool> matches(rows.rows.size());
-    for (const std::uint32_t row : matchingRows(filter, rows, fields)) {
-        matches[row] = true;
+    std::vector<bool> matches;
+    for (const TopicRow& row : rows.rows) {
+        fields.setRow(rows, row);
+        matches.push_back(filter.matches(fields));
     }
     return matches;
 }

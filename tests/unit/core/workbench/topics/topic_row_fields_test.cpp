@@ -49,8 +49,11 @@ std::vector<std::int64_t> found(const TopicRowContext& context, const SharedTopi
     EXPECT_TRUE(filter) << text << (filter ? "" : filter.error().text());
     TopicRowFields fields(context);
     std::vector<std::int64_t> offsets;
-    for (const std::uint32_t row : matchingRows(filter.value_or(Filter()), *piece, fields)) {
-        offsets.push_back(piece->rows[row].offset);
+    for (const TopicRow& row : piece->rows) {
+        fields.setRow(*piece, row);
+        if (filter && filter->matches(fields)) {
+            offsets.push_back(row.offset);
+        }
     }
     return offsets;
 }
@@ -114,14 +117,6 @@ TEST(TopicRowFields, WrongNamesAreSaid) {
     EXPECT_TRUE(parseRowFilter("key.group:b", kOffsets));
     EXPECT_TRUE(parseRowFilter("key.group:b", kOrders)) << "a field of a payload";
     EXPECT_FALSE(parseRowFilter("offset>", kOrders));
-}
-
-TEST(TopicRowFields, CancelledItFindsNoMore) {
-    CancelToken cancel;
-    cancel.cancel();
-    const auto piece = ordersPiece();
-    TopicRowFields fields(kOrders);
-    EXPECT_THAT(matchingRows(Filter(), *piece, fields, cancel), IsEmpty());
 }
 
 std::vector<std::string> exported(const TopicExport& what) {

@@ -1,5 +1,6 @@
 #include "ui/pages/files/files_page.h"
 
+#include "tests/unit/core/capture/exchanges_in_file.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
 #include "tests/unit/ui/models/blocked_pool.h"
 #include "tests/unit/ui/models/reading.h"
@@ -266,10 +267,7 @@ TEST_F(FilesPageTest, APastedConversationIsACapture) {
     QSignalSpy wanted(&page, &FilesPage::filePasted);
     page.openText(QString::fromUtf8(text.readAll()));
     ASSERT_TRUE(QTest::qWaitFor([&] { return wanted.count() > 0; }));
-    const auto store = std::make_shared<ExchangeStore>();
-    const auto reading =
-        readCaptures({wanted.first().first().toStringList().first().toStdString()}, SchemaRegistry::embedded(), store);
-    EXPECT_EQ(reading.results().last().exchanges, 4U);
+    EXPECT_EQ(testing::exchangesInFile(wanted.first().first().toStringList().first().toStdString()).size(), 4U);
 }
 
 TEST_F(FilesPageTest, AFileOfHexIsIdentifiedLikePastedText) {

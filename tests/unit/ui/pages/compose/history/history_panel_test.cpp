@@ -109,13 +109,13 @@ TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {
 }
 
 TEST_F(HistoryPanelTest, WhatComesIntoAFullHistoryIsLookedAtAsWell) {
-    ASSERT_TRUE(history->file()->setLimits({2, HistoryLimits().bytes}));
     send(testing::heartbeat());
     send(testing::closedMetadata());
     ASSERT_TRUE(waitForRows(2));
     panel->setFilterText(QStringLiteral("api:Heartbeat"));
     ASSERT_TRUE(waitForRows(1));
     const HistoryId before = panel->model().idAt(panel->model().index(0));
+    ASSERT_TRUE(history->file()->remove({before}));  // as a full history does, without the panel being notified
     send(testing::heartbeat());
     EXPECT_TRUE(QTest::qWaitFor([&] {
         return panel->model().rowCount() == 1 && panel->model().idAt(panel->model().index(0)) != before;
