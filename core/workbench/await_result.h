@@ -5,9 +5,10 @@
 
 #include <QDeadlineTimer>
 #include <QFuture>
-#include <QThread>
+#include <QSemaphore>
 
 #include <functional>
+#include <memory>
 
 namespace brokerscope {
 
@@ -25,6 +26,20 @@ struct Cancellation {
     std::function<bool()> condition;
 };
 
+// Lets one thread sleep until a future finishes, without an event loop. It takes the future's only continuation, so a
+// future that has not finished can have one waiter.
+class FutureWaiter {
+public:
+    explicit FutureWaiter(QFuture<void> future);
+
+    // Returns as soon as the future has finished or the deadline has passed, and within 10 ms of a cancellation.
+    void wait(QDeadlineTimer deadline, const Cancellation& cancel = {}) const;
+
+private:
+    QFuture<void> m_future;
+    std::shared_ptr<QSemaphore> m_finished = std::make_shared<QSemaphore>();
+};
+
 // The one way to block for a future of the workbench. Gives it up `grace` after `cancel`; the error is Cancelled then.
 template <typename T>
 Result<T> awaitResult(QFuture<Result<T>> future, const Cancellation& cancel = {},
@@ -32,11 +47,10 @@ Result<T> awaitResult(QFuture<Result<T>> future, const Cancellation& cancel = {}
     if (!cancel.condition) {
         future.waitForFinished();
     }
-    while (!future.isFinished() && !cancel.isCancelled()) {
-        QThread::msleep(1);
-    }
-    for (const QDeadlineTimer deadline(grace); !future.isFinished() && !deadline.hasExpired();) {
-        QThread::msleep(1);
+    if (!future.isFinished()) {
+        const FutureWaiter waiter{QFuture<void>(future)};
+        waiter.wait(QDeadlineTimer::Forever, cancel);
+        waiter.wait(QDeadlineTimer(grace));
     }
     if (future.resultCount() > 0) {
         return future.result();

@@ -7,6 +7,7 @@
 #include "core/workbench/groups/past_offsets.h"
 #include "core/workbench/groups/reset_writes.h"
 
+#include <QThread>
 #include <fmt/format.h>
 
 namespace brokerscope {

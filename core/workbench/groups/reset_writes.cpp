@@ -8,6 +8,7 @@
 #include "core/workbench/client/write_outcome.h"
 #include "core/workbench/transient_failure.h"
 
+#include <QThread>
 #include <fmt/format.h>
 #include <map>
 #include <set>

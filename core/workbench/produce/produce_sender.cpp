@@ -140,6 +140,7 @@ void ProduceSender::adopt(const TopicInfo* topic) {
 
 void ProduceSender::startRefresh() {
     m_refresh = m_workbench.refresh();
+    m_refreshWaiter.emplace(QFuture<void>(*m_refresh));
     m_metadataExpiry.setRemainingTime(m_options.metadataMaxAge);
 }
 
@@ -147,10 +148,7 @@ void ProduceSender::refreshMetadata(std::chrono::milliseconds maxWait) {
     if (!m_refresh) {
         startRefresh();
     }
-    const QDeadlineTimer deadline(maxWait);
-    while (!m_refresh->isFinished() && !deadline.hasExpired() && !m_options.cancel.isCancelled()) {
-        QThread::msleep(1);
-    }
+    m_refreshWaiter->wait(QDeadlineTimer(maxWait), m_options.cancel);
     takeRefresh();
 }
 

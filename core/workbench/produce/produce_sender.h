@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/workbench/await_result.h"
 #include "core/workbench/produce/partition_queue.h"
 #include <deque>
 #include <map>
@@ -93,6 +94,7 @@ private:
     bool m_hasFailed = false;
     std::optional<QDeadlineTimer> m_backoff;  // while a partition is BackingOff
     std::optional<QFuture<Result<ClusterView>>> m_refresh;
+    std::optional<FutureWaiter> m_refreshWaiter;  // of m_refresh
     QDeadlineTimer m_metadataExpiry;
 };
 

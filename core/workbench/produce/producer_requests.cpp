@@ -10,6 +10,7 @@
 #include "core/workbench/transient_failure.h"
 
 #include <QDeadlineTimer>
+#include <QThread>
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -4,6 +4,7 @@
 #include "core/workbench/produce/produce_sender.h"
 
 #include <QRandomGenerator>
+#include <QThread>
 
 namespace brokerscope {
 namespace {
