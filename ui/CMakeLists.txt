@@ -1,4 +1,4 @@
-# The window. One precompiled header for all of it; a folder joins as soon as it has a CMakeLists.txt.
+# The window. One precompiled header for all of it.
 add_library(brokerscope_ui_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)
 target_link_libraries(brokerscope_ui_pch PRIVATE brokerscope_qt_config brokerscope_unoptimized Qt6::Widgets fmt::fmt)
 target_precompile_headers(brokerscope_ui_pch PRIVATE <algorithm> <array> <cstdint> <expected> <functional> <memory> <optional>
@@ -14,7 +14,5 @@ endfunction()
 
 # In the order in which they may include each other.
 foreach(folder style widgets selection models hexview charts forms inspector parts workspace pages shell pictures)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
+  add_subdirectory(${folder})
 endforeach()

@@ -289,7 +289,7 @@ TEST_F(FrameOfTheWindow, TheProfilesDialogReportsAndKeepsUnknownKeys) {
     Profile profile;
     profile.name = QStringLiteral("staging");
     profile.bootstrap = QStringLiteral("127.0.0.1:1");
-    profile.unknownKeys.insert(QStringLiteral("proxy"), 1);
+    profile.unknownKeys.insert(QStringLiteral("proxy"), "1");
     ASSERT_TRUE(saveProfiles(file, {profile}));
     ProfilesDialog dialog(file, {});
     dialog.show();

@@ -1,4 +1,5 @@
 brokerscope_ui_library(FOLDER ui/shell LINKS ui_pages core_workbench)
+brokerscope_require_paths(help_window.cpp)
 set_source_files_properties(help_window.cpp PROPERTIES COMPILE_DEFINITIONS BROKERSCOPE_VERSION="${PROJECT_VERSION}"
                                                        SKIP_UNITY_BUILD_INCLUSION ON)
 

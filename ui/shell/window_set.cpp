@@ -146,11 +146,7 @@ void WindowSet::completeProfile(MainWindow& window, const Profile& profile,
     const auto take = [this, &window, profile, done, key = question->key](const QString& value) {
         Profile answered = profile;
         answered.properties.insert(QString::fromStdString(key), value);
-        QJsonObject properties;
-        for (const auto& [name, text] : answered.properties.asKeyValueRange()) {
-            properties.insert(name, text);
-        }
-        saveValue(window, profile.id, QStringLiteral("properties"), properties);
+        saveValue(window, profile.id, QStringLiteral("properties"), answered.properties);
         completeProfile(window, answered, done);
     };
     askConfigQuestion(window, *question, take, cancelled);
@@ -166,7 +162,7 @@ Result<QList<Profile>> WindowSet::profilesWithLocks() const {
     });
 }
 
-void WindowSet::saveValue(MainWindow& window, const QString& id, const QString& key, const QJsonValue& value) {
+void WindowSet::saveValue(MainWindow& window, const QString& id, const QString& key, const ProfileValue& value) {
     if (id.isEmpty()) {
         return;
     }

@@ -54,7 +54,7 @@ private:
                          const std::function<void(const std::optional<Profile>&)>& done);
     Result<QList<Profile>> profilesWithLocks() const;
     // Nothing for a profile that is not saved. A failure is reported over the window.
-    void saveValue(MainWindow& window, const QString& id, const QString& key, const QJsonValue& value);
+    void saveValue(MainWindow& window, const QString& id, const QString& key, const ProfileValue& value);
     void offerProfiles(MainWindow& window);  // on its start page, and as second clusters
     // Brings the profile's window to the front, in place of `from` if that is unused.
     Result<MainWindow*> show(const Profile& profile, MainWindow& from);

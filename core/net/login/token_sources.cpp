@@ -1,5 +1,7 @@
 #include "core/net/login/token_sources.h"
 
+#include "core/base/strings/text_conversion.h"
+#include "core/base/strings/text_scan.h"
 #include "core/net/login/await_source.h"
 #include "core/net/login/child_process.h"
 #include "core/net/login/token_endpoint_trust.h"
@@ -9,12 +11,11 @@
 #include "core/security/security_error.h"
 
 #include <QDateTime>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 namespace brokerscope {
 namespace {
@@ -86,9 +87,31 @@ QNetworkRequest tokenRequest(const OAuthSettings& oauth) {
 struct TokenResponse {
     int status = 0;       // 0: there is none
     std::string problem;  // why the body is not known; empty: it is
-    QJsonObject body = {};
+    std::string body = {};
     std::chrono::seconds retryAfter{0};
 };
+
+// Empty if `object` is no object, or has no such string.
+std::string tokenResponseText(const nlohmann::json& object, std::string_view key) {
+    const auto found = object.find(key);
+    if (found == object.end() || !found->is_string()) {
+        return {};
+    }
+    return found->get<std::string>();
+}
+
+// 0 if the response has no usable one.
+std::int64_t tokenLifetimeMs(const nlohmann::json& object) {
+    const auto found = object.find("expires_in");
+    if (found == object.end() || !found->is_number()) {
+        return 0;
+    }
+    const auto seconds = found->get<double>();
+    if (seconds < 1 || seconds > std::numeric_limits<std::int32_t>::max()) {
+        return 0;
+    }
+    return std::chrono::milliseconds(std::chrono::seconds(static_cast<std::int32_t>(seconds))).count();
+}
 
 // Errors: BadConfig.
 Result<TokenResponse> postTokenRequest(const OAuthSettings& oauth, const TokenWait& wait) {
@@ -116,8 +139,7 @@ Result<TokenResponse> postTokenRequest(const OAuthSettings& oauth, const TokenWa
     if (problem.empty() && status == 0) {
         problem = reply->errorString().toStdString();
     }
-    return TokenResponse{status, problem,
-                         QJsonDocument::fromJson(reply->isOpen() ? reply->readAll() : QByteArray()).object(),
+    return TokenResponse{status, problem, reply->isOpen() ? reply->readAll().toStdString() : "",
                          std::chrono::seconds(reply->rawHeader("Retry-After").toInt())};
 }
 
@@ -143,23 +165,28 @@ Result<BearerToken> endpointToken(const OAuthSettings& oauth, const std::string&
     if (!response) {
         return std::unexpected(response.error());
     }
-    const QJsonObject& body = response->body;
-    const QString accessToken = body[u"access_token"].toString();
-    const QString text = accessToken.isEmpty() ? body[u"id_token"].toString() : accessToken;
+    const nlohmann::json body = nlohmann::json::parse(response->body, nullptr, false);
+    std::string text = tokenResponseText(body, "access_token");
+    if (text.empty()) {
+        text = tokenResponseText(body, "id_token");
+    }
     std::string problem = response->problem;
-    if (problem.empty() && (response->status == kHttpOk || response->status == kHttpCreated) && !text.isEmpty()) {
+    if (problem.empty() && (response->status == kHttpOk || response->status == kHttpCreated) && !text.empty()) {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        return BearerToken::of(text.toStdString(), shown, now).transform([&](BearerToken token) {
-            if (const int seconds = body[u"expires_in"].toInt(); !token.expiresAtMs && seconds > 0) {
-                token.expiresAtMs = now + qint64{seconds} * 1000;
+        return BearerToken::of(text, shown, now).transform([&](BearerToken token) {
+            if (const std::int64_t lifetimeMs = tokenLifetimeMs(body); !token.expiresAtMs && lifetimeMs > 0) {
+                token.expiresAtMs = now + lifetimeMs;
             }
             return token;
         });
     }
     if (problem.empty()) {
-        const QString reason =
-            body[u"error"].toString(QStringLiteral("no access_token")) + u' ' + body[u"error_description"].toString();
-        problem = fmt::format("HTTP {}, {}", response->status, reason.trimmed().left(kQuotedErrorBytes).toStdString());
+        std::string reason = tokenResponseText(body, "error");
+        if (reason.empty()) {
+            reason = "no access_token";
+        }
+        reason += ' ' + tokenResponseText(body, "error_description");
+        problem = fmt::format("HTTP {}, {}", response->status, leadingCharacters(trimmed(reason), kQuotedErrorBytes));
     }
     std::string advice = credentialAdvice(
         "client secret", oauth.clientSecret,

@@ -17,13 +17,12 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QStandardPaths>
 
+#include <cmath>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
 
 namespace brokerscope {
 namespace {
@@ -36,110 +35,184 @@ bool isMisspelledReadOnly(QString key) {
     return !nearestName(key.toStdString(), {"readOnly"}).empty();
 }
 
-QJsonObject objectOfProfile(const Profile& profile) {
-    QJsonObject object = profile.unknownKeys;
-    object[u"name"] = profile.name;
-    object[u"id"] = profile.id;
-    object[u"colour"] = profile.colour;
-    object[u"bootstrap"] = profile.bootstrap;
-    object[u"clientId"] = profile.clientId;
-    object[u"schemas"] = QJsonArray::fromStringList(profile.schemas);
-    object[u"resolve"] = QJsonArray::fromStringList(profile.resolve);
-    object[u"environment"] = profile.environment;
-    object[u"readOnly"] = profile.readOnly;
-    object[u"config"] = profile.config;
-    QJsonObject properties;
-    for (const auto& [key, value] : profile.properties.asKeyValueRange()) {
-        properties.insert(key, value);
+nlohmann::json profileJson(bool flag) {
+    return flag;
+}
+
+nlohmann::json profileJson(const QStringList& texts) {
+    nlohmann::json array = nlohmann::json::array();
+    for (const QString& text : texts) {
+        array.push_back(text.toStdString());
     }
-    object[u"properties"] = properties;
-    object[u"secrets"] = QJsonArray::fromStringList(profile.secrets);
-    object[u"socks5"] = profile.socks5;
-    // Earlier releases warn about a key that they do not know.
-    if (profile.noRecords) {
-        object[u"noRecords"] = true;
-    }
-    if (profile.isMetered) {
-        object[u"metered"] = true;
+    return array;
+}
+
+nlohmann::json profileJson(const QMap<QString, QString>& texts) {
+    nlohmann::json object = nlohmann::json::object();
+    for (const auto& [key, text] : texts.asKeyValueRange()) {
+        object[key.toStdString()] = text.toStdString();
     }
     return object;
 }
 
-Profile profileOfObject(const QJsonObject& object) {
-    const QString name = object[u"name"].toString();
-    const QString id = object[u"id"].toString();
+nlohmann::json objectOfProfile(const Profile& profile) {
+    nlohmann::json object;
+    for (const auto& [key, json] : profile.unknownKeys.asKeyValueRange()) {
+        object[key.toStdString()] = nlohmann::json::parse(json, nullptr, false);
+    }
+    object["name"] = profile.name.toStdString();
+    object["id"] = profile.id.toStdString();
+    object["colour"] = profile.colour;
+    object["bootstrap"] = profile.bootstrap.toStdString();
+    object["clientId"] = profile.clientId.toStdString();
+    object["schemas"] = profileJson(profile.schemas);
+    object["resolve"] = profileJson(profile.resolve);
+    object["environment"] = profile.environment.toStdString();
+    object["readOnly"] = profile.readOnly;
+    object["config"] = profile.config.toStdString();
+    object["properties"] = profileJson(profile.properties);
+    object["secrets"] = profileJson(profile.secrets);
+    object["socks5"] = profile.socks5.toStdString();
+    // Earlier releases warn about a key that they do not know.
+    if (profile.noRecords) {
+        object["noRecords"] = true;
+    }
+    if (profile.isMetered) {
+        object["metered"] = true;
+    }
+    return object;
+}
+
+// 0 unless it is a whole number that fits, such as 2 or 2.0.
+int profileInteger(const nlohmann::json& value) {
+    if (!value.is_number()) {
+        return 0;
+    }
+    const auto number = value.get<double>();
+    if (std::trunc(number) != number || std::abs(number) > std::numeric_limits<int>::max()) {
+        return 0;
+    }
+    return static_cast<int>(number);
+}
+
+// People write the value of a property without quotes too: 30000, 3e4 or true. Empty for null, an array or an object.
+QString profileText(const nlohmann::json& value) {
+    if (value.is_string()) {
+        return QString::fromStdString(value.get<std::string>());
+    }
+    if (value.is_number_float()) {
+        return QString::fromStdString(fmt::to_string(value.get<double>()));
+    }
+    if (value.is_number() || value.is_boolean()) {
+        return QString::fromStdString(value.dump());
+    }
+    return {};
+}
+
+QStringList profileTexts(const nlohmann::json& array) {
+    QStringList texts;
+    for (const nlohmann::json& element : array) {
+        texts.append(profileText(element));
+    }
+    return texts;
+}
+
+// Without the unknown keys. `object` must have every key that objectOfProfile() writes, with its type.
+Profile profileOfObject(const nlohmann::json& object) {
+    const QString name = profileText(object["name"]);
+    const QString id = profileText(object["id"]);
     QMap<QString, QString> properties;
-    const QJsonObject written = object[u"properties"].toObject();
-    for (const QString& key : written.keys()) {
-        properties.insert(key, written[key].toVariant().toString());
+    for (const auto& [key, value] : object["properties"].items()) {
+        properties.insert(QString::fromStdString(key), profileText(value));
     }
     return {.name = name,
             .id = id.isEmpty() ? name : id,
-            .colour = object[u"colour"].toInt(),
-            .bootstrap = object[u"bootstrap"].toString(),
-            .clientId = object[u"clientId"].toString(),
-            .schemas = object[u"schemas"].toVariant().toStringList(),
-            .resolve = object[u"resolve"].toVariant().toStringList(),
-            .environment = object[u"environment"].toString(),
-            .readOnly = object[u"readOnly"].toBool(),
-            .config = object[u"config"].toString(),
+            .colour = profileInteger(object["colour"]),
+            .bootstrap = profileText(object["bootstrap"]),
+            .clientId = profileText(object["clientId"]),
+            .schemas = profileTexts(object["schemas"]),
+            .resolve = profileTexts(object["resolve"]),
+            .environment = profileText(object["environment"]),
+            .readOnly = object["readOnly"].get<bool>(),
+            .config = profileText(object["config"]),
             .properties = properties,
-            .secrets = object[u"secrets"].toVariant().toStringList(),
-            .socks5 = object[u"socks5"].toString(),
-            .noRecords = object[u"noRecords"].toBool(),
-            .isMetered = object[u"metered"].toBool()};
+            .secrets = profileTexts(object["secrets"]),
+            .socks5 = profileText(object["socks5"]),
+            .noRecords = object["noRecords"].get<bool>(),
+            .isMetered = object["metered"].get<bool>()};
+}
+
+std::unexpected<Error> profilesError(const CommentedJson& json, const std::string& path, std::string_view why) {
+    const TextPlace place = placeOf(json.text(), json.nearestPart(path).begin);
+    return failure(MessageId::Other, {fmt::format("line {}, column {}: {} {}", place.line, place.column, path, why)});
+}
+
+// `entry` is at `path` in `json`. One that is no object gives a profile without a name.
+Result<Profile> profileOfEntry(const CommentedJson& json, const std::string& path, const nlohmann::json& entry) {
+    if (!entry.is_object()) {
+        return Profile();
+    }
+    nlohmann::json known = objectOfProfile({});
+    known["noRecords"] = false;
+    known["metered"] = false;
+    QMap<QString, std::string> unknownKeys;
+    for (const auto& [key, value] : entry.items()) {
+        if (!known.contains(key)) {
+            if (isMisspelledReadOnly(QString::fromStdString(key))) {
+                return profilesError(json, path + '.' + key, "must be spelled \"readOnly\"");
+            }
+            unknownKeys.insert(QString::fromStdString(key), value.dump());
+        } else if (std::string_view(known[key].type_name()) != value.type_name()) {
+            return profilesError(json, path + '.' + key, "has the wrong type");
+        } else {
+            known[key] = value;
+        }
+    }
+    Profile profile = profileOfObject(known);
+    profile.unknownKeys = unknownKeys;
+    for (const QString& key : profile.properties.keys()) {
+        // Profiles of version 1 may have a registry's secrets here.
+        if (ClientConfig::isSecret(key.toStdString()) && !isRegistryKey(key.toStdString())) {
+            return profilesError(json, path + ".properties",
+                                 fmt::format("has {}, which may be secret: move it to the file that \"config\" names",
+                                             key.toStdString()));
+        }
+    }
+    if (!Socks5Proxy::parse({}, profile.socks5.toStdString()).value_or(Socks5Proxy()).password.empty()) {
+        return profilesError(json, path + ".socks5",
+                             R"(has a password: remove it, and list "socks5.password" in "secrets")");
+    }
+    return profile;
 }
 
 Result<QList<Profile>> profilesOfJson(const CommentedJson& json) {
-    const auto refuse = [&json](const std::string& path, std::string_view why) {
-        const TextPlace place = placeOf(json.text(), json.nearestPart(path).begin);
-        return failure(MessageId::Other,
-                       {fmt::format("line {}, column {}: {} {}", place.line, place.column, path, why)});
-    };
-    const QJsonDocument document = QJsonDocument::fromJson(QByteArray::fromStdString(json.plain()));
-    if (const QJsonValue version = document[u"version"];
-        !version.isUndefined() && version.toInt() != kProfilesVersion) {
-        return refuse("version", version.toInt() > kProfilesVersion
-                                     ? fmt::format("{} is newer than this release reads ({}): upgrade Brokerscope",
-                                                   version.toInt(), kProfilesVersion)
-                                     : fmt::format("is invalid: expected the number {}", kProfilesVersion));
+    const nlohmann::json document = nlohmann::json::parse(json.plain(), nullptr, false);
+    int version = kProfilesVersion;
+    if (document.contains("version")) {
+        version = profileInteger(document["version"]);
     }
-    const QJsonValue all = document[u"profiles"];
-    if (!all.isArray()) {
-        return refuse("profiles", "is not an array");
+    if (version > kProfilesVersion) {
+        return profilesError(
+            json, "version",
+            fmt::format("{} is newer than this release reads ({}): upgrade Brokerscope", version, kProfilesVersion));
     }
-    Profile complete;
-    complete.noRecords = true;
-    complete.isMetered = true;
-    const QJsonObject pattern = objectOfProfile(complete);
+    if (version != kProfilesVersion) {
+        return profilesError(json, "version", fmt::format("is invalid: expected the number {}", kProfilesVersion));
+    }
+    if (!document.contains("profiles") || !document["profiles"].is_array()) {
+        return profilesError(json, "profiles", "is not an array");
+    }
     QList<Profile> profiles;
-    for (const QJsonValue entry : all.toArray()) {
-        const QJsonObject object = entry.toObject();
+    for (const nlohmann::json& entry : document["profiles"]) {
         const std::string path = fmt::format("profiles[{}]", profiles.size());
-        Profile profile = profileOfObject(object);
-        for (const QString& key : object.keys()) {
-            if (!pattern.contains(key) && !isMisspelledReadOnly(key)) {
-                profile.unknownKeys.insert(key, object[key]);
-            } else if (pattern[key].type() != object[key].type()) {
-                return refuse(path + '.' + key.toStdString(),
-                              pattern.contains(key) ? "has the wrong type" : "must be spelled \"readOnly\"");
-            }
+        const Result<Profile> profile = profileOfEntry(json, path, entry);
+        if (!profile) {
+            return std::unexpected(profile.error());
         }
-        for (const QString& key : profile.properties.keys()) {
-            // Profiles of version 1 may have a registry's secrets here.
-            if (ClientConfig::isSecret(key.toStdString()) && !isRegistryKey(key.toStdString())) {
-                return refuse(path + ".properties",
-                              fmt::format("has {}, which may be secret: move it to the file that \"config\" names",
-                                          key.toStdString()));
-            }
+        if (profile->name.isEmpty() || std::ranges::count(profiles, profile->name, &Profile::name) > 0) {
+            return profilesError(json, path, "needs a unique \"name\"");
         }
-        if (!Socks5Proxy::parse({}, profile.socks5.toStdString()).value_or(Socks5Proxy()).password.empty()) {
-            return refuse(path + ".socks5", R"(has a password: remove it, and list "socks5.password" in "secrets")");
-        }
-        if (profile.name.isEmpty() || std::ranges::count(profiles, profile.name, &Profile::name) > 0) {
-            return refuse(path, "needs a unique \"name\"");
-        }
-        profiles.append(profile);
+        profiles.append(*profile);
     }
     return profiles;
 }
@@ -296,16 +369,16 @@ Result<Profile> loadProfile(const QString& path, const QString& name) {
 }
 
 Result<void> saveProfiles(const QString& path, const QList<Profile>& profiles) {
-    QJsonArray all;
+    constexpr int kIndent = 4;
+    nlohmann::json root{{"version", kProfilesVersion}, {"profiles", nlohmann::json::array()}};
     for (const Profile& profile : profiles) {
-        all.append(objectOfProfile(profile));
+        root["profiles"].push_back(objectOfProfile(profile));
     }
-    const QJsonObject root{{QStringLiteral("version"), kProfilesVersion}, {QStringLiteral("profiles"), all}};
     QDir().mkpath(QFileInfo(path).path());
-    return saveFile(path.toStdString(), asBytes(QJsonDocument(root).toJson().toStdString()));
+    return saveFile(path.toStdString(), asBytes(root.dump(kIndent) + '\n'));
 }
 
-Result<void> saveProfileValue(const QString& path, const QString& id, const QString& key, const QJsonValue& value) {
+Result<void> saveProfileValue(const QString& path, const QString& id, const QString& key, const ProfileValue& value) {
     const auto json = readProfilesFile(path);
     const auto profiles = json.and_then(profilesOfJson);
     if (!profiles) {
@@ -316,16 +389,15 @@ Result<void> saveProfileValue(const QString& path, const QString& id, const QStr
         return failure(MessageId::Other, {path.toStdString() + " no longer has this profile"});
     }
     const JsonPart& object = json->nearestPart(fmt::format("profiles[{}]", found - profiles->begin()));
-    const std::string member =
-        QJsonDocument(QJsonObject{{key, value}}).toJson(QJsonDocument::Compact).mid(1).chopped(1).toStdString();
+    const std::string valueText = std::visit([](const auto& one) { return profileJson(one).dump(); }, value);
     std::string text = json->text();
     // Of a key that is there twice, the last one counts.
     const auto written =
         std::ranges::find(object.children.rbegin(), object.children.rend(), key.toStdString(), &JsonPart::name);
     if (written == object.children.rend()) {
-        text.insert(object.begin + 1, member + ',');
+        text.insert(object.begin + 1, fmt::format("{}:{},", nlohmann::json(key.toStdString()).dump(), valueText));
     } else {
-        text.replace(written->begin, written->end - written->begin, member.substr(member.find(':') + 1));
+        text.replace(written->begin, written->end - written->begin, valueText);
     }
     return saveFile(path.toStdString(), asBytes(text));
 }

@@ -3,11 +3,12 @@
 #include "core/base/diagnostic.h"
 #include "core/net/cluster/cluster_settings.h"
 
-#include <QJsonObject>
 #include <QList>
 #include <QMap>
 #include <QString>
 #include <QStringList>
+
+#include <variant>
 
 namespace brokerscope {
 
@@ -25,8 +26,9 @@ struct Profile {
     QStringList resolve;  // as --resolve: HOST:PORT=HOST:PORT
     QString environment;  // of collections that are opened in the window; empty: none
     bool readOnly = false;
-    QJsonObject unknownKeys = {};  // of the file, perhaps from a later release; saved again unchanged
-    QString config = {};           // a Java or librdkafka client configuration, read at each connect; empty: none
+    // Keys of the file, perhaps from a later release, with their JSON. They are saved again unchanged.
+    QMap<QString, std::string> unknownKeys = {};
+    QString config = {};  // a Java or librdkafka client configuration, read at each connect; empty: none
     QMap<QString, QString> properties = {};    // canonical keys of ClientConfig that override it; never a secret
     QStringList secrets = {};                  // the keys whose values are in the keychain, or are asked for
     QMap<QString, QString> secretValues = {};  // those values, as far as they are known; never saved
@@ -59,8 +61,9 @@ Result<QList<Profile>> loadProfiles(const QString& path);
 Result<Profile> loadProfile(const QString& path, const QString& name);
 // Whole or not at all. Errors: FileUnwritable.
 Result<void> saveProfiles(const QString& path, const QList<Profile>& profiles);
+using ProfileValue = std::variant<bool, QMap<QString, QString>>;
 // Sets one key of the profile with this id, and leaves the rest of the file as it is, comments included. Errors: as
 // loadProfiles() and saveProfiles(); Other, if the file no longer has the profile.
-Result<void> saveProfileValue(const QString& path, const QString& id, const QString& key, const QJsonValue& value);
+Result<void> saveProfileValue(const QString& path, const QString& id, const QString& key, const ProfileValue& value);
 
 }  // namespace brokerscope

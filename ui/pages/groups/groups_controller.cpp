@@ -23,6 +23,7 @@
 #include "ui/workspace/save_dialog.h"
 
 #include <QAction>
+#include <QJsonObject>
 #include <QMenu>
 #include <QTableView>
 #include <QTreeView>

@@ -7,6 +7,7 @@
 #include "ui/models/draft/draft_model.h"
 #include "ui/widgets/status_kind.h"
 #include <QDialog>
+#include <QJsonObject>
 
 class QComboBox;
 

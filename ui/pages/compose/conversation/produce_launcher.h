@@ -2,6 +2,8 @@
 
 #include "ui/workspace/page_controller.h"
 
+class QJsonObject;
+
 namespace brokerscope {
 
 class ConversationPanel;

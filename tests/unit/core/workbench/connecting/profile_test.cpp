@@ -42,6 +42,23 @@ TEST_F(ProfilesFile, IsSavedWithItsVersionAndUnknownKeys) {
     EXPECT_EQ(loadProfiles(path()), profiles);
 }
 
+TEST_F(ProfilesFile, ReadsNumbersAndFlagsAsTheTextOfAProperty) {
+    const auto profiles = load(R"({"version":1.0,"profiles":[{"name":"Zürich","colour":2.0,"properties":
+        {"request.timeout.ms":3e4,"retries":5,"backoff":0.25,"enable.idempotence":true,"client.rack":null}}]})");
+    ASSERT_TRUE(profiles) << profiles.error().text();
+    EXPECT_EQ(profiles->front().name, QStringLiteral("Zürich"));
+    EXPECT_EQ(profiles->front().colour, 2);
+    EXPECT_EQ(profiles->front().properties.values().join(u'|').toStdString(), "0.25||true|30000|5");
+}
+
+TEST_F(ProfilesFile, AnyOtherJsonGetsAMessage) {
+    for (const char* text : {"[]", "null", "1", R"({"profiles":{}})"}) {
+        EXPECT_THAT(errorOf(text), ::testing::HasSubstr("profiles is not an array")) << text;
+    }
+    EXPECT_THAT(errorOf(R"({"profiles":[["name"]]})"), ::testing::HasSubstr("needs a unique"));
+    EXPECT_THAT(errorOf(R"({"profiles":[{"name":"p","properties":[]}]})"), ::testing::HasSubstr("wrong type"));
+}
+
 TEST_F(ProfilesFile, KeepsItsCommentsWhenOneValueIsSaved) {
     ASSERT_TRUE(load(R"({"profiles":[{"name":"a","readOnly":false}, /* note */ {"name":"b"},{"name":"c"}]})"));
     for (const char* id : {"a", "b"}) {
