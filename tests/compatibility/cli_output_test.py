@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 JSON_KEYS = tomllib.loads((HERE.parents[1] / "app/cli/json_keys.toml").read_text(encoding="utf-8"))
-RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4", "c442fc01", "a8fda1d4"]
+RELEASES = ["b457a55a", "10f86e45", "4e3b6fce", "964ccef0", "a97491c4", "c442fc01", "a8fda1d4", "09d5ce22"]
 INPUTS = HERE / RELEASES[0]
 GROUPS = "../../kafka/data/groups"
 PAYLOADS = "../../payloads/data"
@@ -143,6 +143,10 @@ OFFLINE = {
     "groups-watch-migration": f"groups watch billing-b --file {SCENARIOS}/lag-migration-half-done.bsrec.zst --report",
     "findings-pending-commit": f"findings {SCENARIOS}/lag-pending-commit.bsrec.xz",
     "recording-filter-operators": "recording ../a8fda1d4/data/history.bsrec --filter api:ListOffsets||api:OffsetFetch",
+    "findings-off-by-one": f"findings {SCENARIOS}/problem-commit-off-by-one.bsrec.zst",
+    "findings-workspace-11": "findings ../09d5ce22/workspace.bsrec",
+    "recording-record-filter": "recording ../4e3b6fce/run.bsrec --filter value~Oslo --fields api,info",
+    "recording-history-of-tabs": "recording ../09d5ce22/data/history.bsrec",
     "encode-message-set": "encode Produce --version 2 --body "
     '{"topicData":[{"name":"orders","partitionData":[{"records":{"magic":1,"batch":[{"timestamp":1,"value":"v"}]}}]}]}',
 }
@@ -201,6 +205,8 @@ LIVE = {
     "produce-dry-run": "produce customers:0 --dry-run",
     "topics-describe": "topics describe customers",
     "fetch-short-options": "fetch customers:0 -n 2 --from earliest",
+    "fetch-until": "fetch orders:0 --until 2",
+    "fetch-latest": "fetch customers:0 --latest",
     # The rest changes offsets, so the order matters.
     "groups-reset": "groups reset billing --topic orders:0 --to -2 --yes",
     "produce": "produce customers:0 --yes",

@@ -16,6 +16,7 @@
 #include "ui/pages/compose/history/request_history.h"
 #include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/stars/star_folder.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
@@ -27,6 +28,7 @@
 
 #include <QAction>
 #include <QFile>
+#include <QJsonDocument>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
@@ -447,6 +449,37 @@ TEST_F(FilesOfA97491c4, ASavedWorkspaceOpensWithItsEpisodes) {
     EXPECT_EQ(finding.code, "COMMIT_REJECTED");
     EXPECT_EQ(finding.episodes, (std::vector<FindingEpisode>{{1'772'416'860'000, 1'772'416'895'000, 8}}));
     EXPECT_EQ(finding.isOngoing, false);
+}
+
+class FilesOf09d5ce22 : public ReleasedFiles {
+protected:
+    FilesOf09d5ce22() : ReleasedFiles("09d5ce22") {}
+};
+
+TEST_F(FilesOf09d5ce22, ProfilesAreSavedAgainWithTheSameContent) {
+    const QString file = path("config/brokerscope/profiles.json");
+    const QJsonDocument released = QJsonDocument::fromJson(contentOf(file));
+    const QList<Profile> profiles = loadProfiles(file).value();
+    ASSERT_EQ(profiles.size(), 2);
+    EXPECT_EQ(profiles[0].name, QStringLiteral("Zürich"));
+    EXPECT_TRUE(profiles[0].isMetered && profiles[1].readOnly);
+    ASSERT_TRUE(saveProfiles(file, profiles));
+    EXPECT_EQ(QJsonDocument::fromJson(contentOf(file)), released);
+}
+
+TEST_F(FilesOf09d5ce22, TheWindowStartsFromThem) {
+    WindowSettings settings = readStoredSettings();
+    settings.dataFolder = path("data");
+    MainWindow window(nullptr, settings);
+    ComposePage& compose = window.compose();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 16 && !compose.tab().responses.empty(); }, 30'000));
+    EXPECT_EQ(compose.history().file()->list()->size(), 2U);
+    StarFolder stars(path("data"), {});
+    stars.load();
+    EXPECT_EQ(stars.starred().at("audit").events.size(), 3U);
+    window.show();
+    window.openFiles({path("workspace.bsrec")});
+    EXPECT_TRUE(QTest::qWaitFor([&] { return window.groups().group() == u"audit"; }, 30'000));
 }
 
 class FilesOfA8fda1d4 : public ReleasedFiles {

@@ -156,7 +156,7 @@ TEST_F(RestartedTabs, TheTabsOfEveryReleaseKeepTheirBodies) {
     const auto hasVersions = [this] { return page().current().cluster().versions != nullptr; };
     for (const char* file : {"b457a55a/data/drafts.jsonl", "10f86e45/data/drafts.jsonl", "4e3b6fce/data/drafts.jsonl",
                              "964ccef0/data/drafts.jsonl", "a97491c4/data/tabs.jsonl", "c442fc01/data/tabs.jsonl",
-                             "a8fda1d4/data/tabs.jsonl", "tabs_format_1.jsonl"}) {
+                             "a8fda1d4/data/tabs.jsonl", "09d5ce22/data/tabs.jsonl", "tabs_format_1.jsonl"}) {
         SCOPED_TRACE(file);
         m_running.reset();
         const std::string folder = m_data.path().toStdString();
