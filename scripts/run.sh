@@ -66,25 +66,10 @@ install_packages() {
   bash scripts/install.sh "${groups[@]}"
 }
 
-# Of Ninja's "[DONE/ALL] ..." lines, one for each twentieth of the steps.
-print_progress() {
-  local line shown=0
-  while IFS= read -r line; do
-    if [[ $line =~ ^\[([0-9]+)/([0-9]+)\] ]] && ((BASH_REMATCH[2] >= 20 && 20 * BASH_REMATCH[1] / BASH_REMATCH[2] > shown)); then
-      shown=$((20 * BASH_REMATCH[1] / BASH_REMATCH[2]))
-      say "step ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}"
-    fi
-  done
-}
-
-# A command of the build. A terminal gets all its output; elsewhere its progress, and its last lines if it fails.
-quietly() {
-  if [ -t 2 ]; then
-    "$@" >&2
-  elif ! "$@" 2>&1 | tee build/run.log | print_progress; then
-    tail -n 40 build/run.log >&2
-    return 1
-  fi
+# fail_with_log LOG MESSAGE
+fail_with_log() {
+  tail -n 40 "$1" >&2
+  fail "$2"
 }
 
 compile() {
@@ -98,12 +83,12 @@ build() {
   if [ -e "$window" ]; then
     say "building what changed"
   else
-    say "building; the first time takes about 11 minutes on two cores"
+    say "building; the first time takes 10 to 40 minutes on two cores"
   fi
-  [ -e build/release/build.ninja ] || quietly configure_preset release ||
-    fail "The build could not be configured: something it needs is missing, the lines above name it."
-  quietly compile brokerscope ||
-    fail "The build failed: the lines above say where. After a change of compiler or libraries, remove build/release and start again."
+  [ -e build/release/build.ninja ] || configure_preset release >build/run.log 2>&1 ||
+    fail_with_log build/run.log "The build could not be configured: something it needs is missing, the lines above name it."
+  compile brokerscope 2>&1 | tee build/run.log | python3 scripts/setup/build_progress.py build/release brokerscope ||
+    fail_with_log build/run.log "The build failed: the lines above say where. After a change of compiler or libraries, remove build/release and start again."
   compile bscope >build/run-bscope.log 2>&1 &
   bscope_pid=$!
   exec 7>&-
@@ -112,7 +97,7 @@ build() {
 finish_bscope() {
   [ -n "$bscope_pid" ] || return 0
   ! kill -0 "$bscope_pid" 2>/dev/null || say "bscope is still being built"
-  wait "$bscope_pid" || { tail -n 40 build/run-bscope.log >&2; fail "The build of bscope failed: the lines above say where."; }
+  wait "$bscope_pid" || fail_with_log build/run-bscope.log "The build of bscope failed: the lines above say where."
 }
 
 # Data is kept between runs, so that the second start is quick and shows what the first one left. A broker that a run started
