@@ -3,6 +3,7 @@
 
 import argparse
 import concurrent.futures
+import functools
 import json
 import os
 import re
@@ -20,6 +21,8 @@ VENV = PROJECT / "build/lint-venv"
 PYTHON_TOOLS = ("ruff==0.17.8", "mypy==2.5.0")
 EXEMPT_LIST = "tests/lint/exempt_files.txt"
 RELEASED_COMMIT = "b457a55a"
+RELEASES_PAGE = "docs/development/compatibility.md"
+RELEASE_ROW = re.compile(r"^\| \d+\.\d+\.\d+ \| ([0-9a-f]{8,}) \|$", re.MULTILINE)
 MAX_EXEMPT_FILES = 2504
 LANGUAGE_OF_SUFFIX = {".h": "c++", ".cpp": "c++", ".inl": "c++", ".inc": "c++", ".py": "python", ".sh": "shell"}
 # Each source in these folders is a program of its own.
@@ -29,6 +32,7 @@ TYPED_IN_TESTS = "tests/bench/bench_*.py"
 ENTRY_POINTS = ("main", "LLVMFuzzerTestOneInput")
 MAX_BATCH_BYTES = 1_400_000
 DECLARED_NAME = re.compile(r"^(?!namespace|TEST|using namespace)\w[^(=;{\n]*?[ *&](\w+)(?: ?[(=;{\[]| :| final)", re.MULTILINE)
+INCLUDED_FILE = re.compile(r'^#include "(.+)"', re.MULTILINE)
 COMPILE_ERROR = "[clang-diagnostic-error]"
 
 Unit = list[Path]  # the new files of one library or program
@@ -46,6 +50,7 @@ class Batch:
 class Tree:
     root: Path
     build: Path  # has compile_commands.json
+    checks_all: bool  # also what has not changed since the last release
 
     def exempt_files(self) -> list[Path]:
         lines = (self.root / EXEMPT_LIST).read_text().splitlines()
@@ -90,11 +95,9 @@ def run(tree: Tree, command: list[str | Path], files: list[Path]) -> bool:
 def compile_flags(tree: Tree) -> list[str]:
     """The include folders and definitions of all targets, so that sources outside this build compile too."""
     flags: dict[str, str] = {}
-    # The fuzz programs are in the sanitizer build alone.
-    for database in (*tree.build.parent.glob("asan/compile_commands.json"), tree.build / "compile_commands.json"):
-        for entry in json.loads(database.read_text()):
-            words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
-            flags.update((word.split("=")[0], word) for word in words if word.startswith(("-I", "-isystem", "-D")))
+    for entry in json.loads((tree.build / "compile_commands.json").read_text()):
+        words = shlex.split(entry["command"].replace("-isystem ", "-isystem"))
+        flags.update((word.split("=")[0], word) for word in words if word.startswith(("-I", "-isystem", "-D")))
     return ["-std=c++23", "-fPIC", "-w", f"-I{tree.root}", *flags.values()]
 
 
@@ -104,6 +107,31 @@ def unit_of(tree: Tree, path: Path) -> Path:
         return path
     with_targets = (folder for folder in path.parents[:-2] if (tree.root / folder / "CMakeLists.txt").exists())
     return next(with_targets, path.parent)
+
+
+def changed_since_release(tree: Tree) -> set[Path] | None:
+    """Committed or not. None if git cannot tell, as in a shallow clone."""
+    git = functools.partial(subprocess.check_output, cwd=tree.root, text=True, stderr=subprocess.DEVNULL)
+    try:
+        commit = RELEASE_ROW.findall((tree.root / RELEASES_PAGE).read_text())[-1]
+        names = git(["git", "diff", "--name-only", "--no-renames", "-z", commit, "--"])
+        names += git(["git", "ls-files", "--others", "--exclude-standard", "-z"])
+    except OSError, IndexError, subprocess.CalledProcessError:
+        return None
+    return {Path(name) for name in names.split("\0") if name}
+
+
+def files_to_check(tree: Tree, files: list[Path]) -> list[Path]:
+    """Those that have changed since the last release, and the sources that include a changed header."""
+    changed = changed_since_release(tree)
+    if tree.checks_all or changed is None or Path(".clang-tidy") in changed:
+        return files
+
+    def includes_changed_header(path: Path) -> bool:
+        included = map(Path, INCLUDED_FILE.findall((tree.root / path).read_text()))
+        return path.suffix == ".cpp" and not changed.isdisjoint(included)
+
+    return [path for path in files if path in changed or includes_changed_header(path)]
 
 
 def declared_names(tree: Tree, unit: Unit) -> set[str]:
@@ -149,7 +177,7 @@ def clang_tidy(tree: Tree) -> bool:
     os.environ["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"  # huge pages make it faster
     files = tree.new_files("c++")
     units: dict[Path, Unit] = defaultdict(list)
-    for path in files:
+    for path in files_to_check(tree, files):
         if path.suffix in (".h", ".cpp"):
             units[unit_of(tree, path)].append(path)
     output = tree.build / "lint"
@@ -234,9 +262,11 @@ def main() -> int:
     parser.add_argument("check", choices=CHECKS, help="the linter to run; 'install' fetches ruff and mypy")
     parser.add_argument("--root", type=Path, default=PROJECT, help="the source tree")
     parser.add_argument("--build", type=Path, default=PROJECT / "build/dev", help="a configured build folder")
+    parser.add_argument("--all", action="store_true", help="clang-tidy: also what has not changed since the last release")
     arguments = parser.parse_args()
+    tree = Tree(arguments.root.resolve(), arguments.build.resolve(), arguments.all)
     try:
-        return 0 if CHECKS[arguments.check](Tree(arguments.root.resolve(), arguments.build.resolve())) else 1
+        return 0 if CHECKS[arguments.check](tree) else 1
     except (OSError, subprocess.CalledProcessError) as error:
         print(f"lint: {error}\nlint: scripts/test.sh --all installs the linters and configures the build.", file=sys.stderr)
         return 2

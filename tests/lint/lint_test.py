@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Each linter fails on a fault planted in a new file, and ignores the same fault in an exempt one."""
 
+import re
 import subprocess
 import sys
 import tempfile
@@ -27,15 +28,21 @@ FAULTS = [
 ]
 
 
+def write(root, files):
+    for name, text in files.items():
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_text(text)
+
+
+def run_lint(check, root, *options):
+    command = [sys.executable, LINT, check, "--root", root, "--build", root / "build", *options]
+    return subprocess.run(command, capture_output=True, text=True, check=False)
+
+
 def lint(check, files, exempt=()):
     with tempfile.TemporaryDirectory() as folder:
-        root = Path(folder)
-        files = {**files, "tests/lint/exempt_files.txt": "\n".join(exempt), "build/compile_commands.json": "[]"}
-        for name, text in files.items():
-            (root / name).parent.mkdir(parents=True, exist_ok=True)
-            (root / name).write_text(text)
-        command = [sys.executable, LINT, check, "--root", root, "--build", root / "build"]
-        return subprocess.run(command, capture_output=True, text=True, check=False)
+        write(Path(folder), {**files, "tests/lint/exempt_files.txt": "\n".join(exempt), "build/compile_commands.json": "[]"})
+        return run_lint(check, Path(folder))
 
 
 class LintTest(unittest.TestCase):
@@ -85,6 +92,49 @@ class LintTest(unittest.TestCase):
             self.skipTest(result.stdout)
         self.assertEqual(result.returncode, 1)
         self.assertIn("cannot be exempt", result.stdout)
+
+
+class ChangedUnits(unittest.TestCase):
+    """A release had a fault in core/base and one in core/net."""
+
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        write(self.root, {"core/base/a.cpp": NULL_AS_ZERO, "core/net/b.h": ""})
+        write(self.root, {"core/net/a.cpp": '#include "core/net/b.h"\n' + NULL_AS_ZERO})
+        write(self.root, {"tests/lint/exempt_files.txt": "", "build/compile_commands.json": "[]", ".gitignore": "build"})
+        self.git("init")
+        self.git("add", ".")
+        self.git("commit", "-m", "release")
+        self.name_release(self.git("rev-parse", "HEAD")[:8])
+
+    def git(self, *arguments):
+        identity = ["-c", "user.name=test", "-c", "user.email=test@example.invalid", "-c", "commit.gpgsign=false"]
+        return subprocess.check_output(["git", *identity, *arguments], cwd=self.root, text=True, stderr=subprocess.STDOUT)
+
+    def name_release(self, commit):
+        write(self.root, {"docs/development/compatibility.md": f"| 0.1.0 | 00000000 |\n| 0.2.0 | {commit} |\n"})
+
+    def folders_with_findings(self, *options):
+        return set(re.findall(r"core/(\w+)/a.cpp:\d+:\d+: error", run_lint("clang-tidy", self.root, *options).stdout))
+
+    def test_only_a_source_that_is_new_or_has_a_changed_header_is_checked(self):
+        self.assertEqual(self.folders_with_findings(), set())
+        write(self.root, {"core/net/b.h": "// changed\n"})
+        self.git("commit", "-am", "change")
+        self.assertEqual(self.folders_with_findings(), {"net"})
+        write(self.root, {"core/text/a.cpp": NULL_AS_ZERO})
+        self.assertEqual(self.folders_with_findings(), {"net", "text"})
+
+    def test_the_full_run_checks_all(self):
+        self.assertEqual(self.folders_with_findings("--all"), {"base", "net"})
+
+    def test_changed_settings_check_all(self):
+        write(self.root, {".clang-tidy": ""})
+        self.assertEqual(self.folders_with_findings(), {"base", "net"})
+
+    def test_a_clone_without_the_release_checks_all(self):
+        self.name_release("11111111")
+        self.assertEqual(self.folders_with_findings(), {"base", "net"})
 
 
 if __name__ == "__main__":
