@@ -1,6 +1,6 @@
 if(BROKERSCOPE_CLI)
   add_subdirectory(cli)
 endif()
-if(BROKERSCOPE_GUI AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/gui/CMakeLists.txt)
+if(BROKERSCOPE_GUI)
   add_subdirectory(gui)
 endif()

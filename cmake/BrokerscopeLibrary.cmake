@@ -1,18 +1,3 @@
-# brokerscope_glob(<variable> <folder> <pattern>...)
-# The matching files of a folder and of its sub-folders. A sub-folder with a CMakeLists.txt builds its own targets and is left out.
-function(brokerscope_glob variable folder)
-  list(TRANSFORM ARGN PREPEND ${folder}/ OUTPUT_VARIABLE patterns)
-  file(GLOB_RECURSE candidates CONFIGURE_DEPENDS ${patterns})
-  set(files)
-  foreach(file IN LISTS candidates)
-    cmake_path(GET file PARENT_PATH parent)
-    if(parent STREQUAL folder OR NOT EXISTS ${parent}/CMakeLists.txt)
-      list(APPEND files ${file})
-    endif()
-  endforeach()
-  set(${variable} ${files} PARENT_SCOPE)
-endfunction()
-
 # brokerscope_automoc(<target>)
 function(brokerscope_automoc target)
   # moc reads only headers, so it need not wait for the libraries that the target links.

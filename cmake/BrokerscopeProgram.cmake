@@ -16,10 +16,3 @@ function(brokerscope_program target)
   # The decoder's depth limit assumes the stack of Linux.
   target_link_options(${target} PRIVATE "$<IF:$<CXX_COMPILER_ID:MSVC>,/MANIFEST:NO;/STACK:8388608,LINKER:--stack=8388608>")
 endfunction()
-
-# brokerscope_system_sources(<file>...): sources that include <windows.h>, whose macros must not reach the others of a unity build.
-function(brokerscope_system_sources)
-  if(WIN32)
-    set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-  endif()
-endfunction()

@@ -12,11 +12,6 @@ endif()
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
-# The offline half is what the tests run over and over, so it is optimized a little; see brokerscope_unoptimized for the rest.
-set(BROKERSCOPE_DEBUG_FLAGS "-O1 -g1" CACHE STRING "Flags of debug builds, but MSVC's")
-if(PROJECT_IS_TOP_LEVEL AND NOT MSVC)
-  set(CMAKE_CXX_FLAGS_DEBUG "${BROKERSCOPE_DEBUG_FLAGS}")
-endif()
 
 # ccache needs to be told that precompiled headers are safe to cache. Their content names the folder that they were made in, so a
 # tree finds what was compiled at its own place, also when it was laid there anew. Its depend mode spares a cache miss the
@@ -47,7 +42,8 @@ else()
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # g++ needs this to let ccache see through precompiled headers.
     target_compile_options(brokerscope_config INTERFACE -fpch-preprocess)
-    # In C++23, g++ 16.2 destroys a temporary twice in `for (… : a || f(temporary) ? b : c)`. So loops keep C++20's lifetimes.
+    # In `for (… : a || f(Temporary()) ? b : c)`, g++ 16.2 destroys the temporary even if `||` skipped its construction; see
+    # range_for_temporary.cpp. This flag avoids that, but loops then lack C++23's longer lifetime of temporaries.
     target_compile_options(brokerscope_config INTERFACE $<$<COMPILE_LANGUAGE:CXX>:-fno-range-for-ext-temps>)
     # g++ often gives these warnings wrongly for inlined code of the standard library, so they are not errors.
     target_compile_options(
@@ -66,6 +62,10 @@ else()
     target_compile_options(brokerscope_config INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
     # libstdc++ asks for unrolled loops, and clang warns where instrumented code prevents that.
     target_compile_options(brokerscope_config INTERFACE -Wno-pass-failed)
+    # Otherwise clang leaves the types of Qt and of the standard library to their own debug information, which is rarely installed.
+    if(CMAKE_CXX_FLAGS_DEBUG MATCHES "(^| )-g( |$)")
+      target_compile_options(brokerscope_config INTERFACE $<$<CONFIG:Debug>:-fstandalone-debug>)
+    endif()
   endif()
 endif()
 if(WIN32)
@@ -97,6 +97,7 @@ elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
   set(BROKERSCOPE_UNOPTIMIZED_SUBFOLDERS core/base/notation core/value/json_edits core/storage/files core/exchange/brokers
                                          core/exchange/document core/capture/identify)
 endif()
+brokerscope_require_paths(${BROKERSCOPE_OPTIMIZED_FOLDERS} ${BROKERSCOPE_UNOPTIMIZED_SUBFOLDERS})
 
 if(BROKERSCOPE_SANITIZE)
   target_compile_options(brokerscope_config INTERFACE -fsanitize=${BROKERSCOPE_SANITIZE} -fno-omit-frame-pointer
@@ -107,6 +108,11 @@ if(BROKERSCOPE_SANITIZE)
     target_compile_options(
       brokerscope_config INTERFACE -fsanitize-ignorelist=${PROJECT_SOURCE_DIR}/cmake/sanitizer_ignorelist.txt "SHELL:-mllvm -fast-isel"
                                    "SHELL:-mllvm -regalloc=fast" "SHELL:-mllvm -optimize-regalloc=0")
+  else()
+    # g++ has no ignore list, and would check every pointer in the system's headers too. The preset fuzz has these checks.
+    target_compile_options(brokerscope_config INTERFACE -fno-sanitize=alignment,null,pointer-overflow,vptr,object-size)
+    # It gives this warning wrongly for instrumented code.
+    target_compile_options(brokerscope_config INTERFACE -Wno-maybe-uninitialized)
   endif()
 endif()
 if(BROKERSCOPE_FUZZ AND BROKERSCOPE_FUZZ_COVERAGE)

@@ -12,8 +12,8 @@ esac
 targets=("$@")
 [ $# -gt 0 ] || mapfile -t targets < <(basename -s .tar.xz tests/fuzz/corpus/*)
 
-scripts/install.sh build test >&2
-cmake --preset asan -B build/fuzz >/dev/null
+scripts/install.sh build test fuzz >&2
+cmake --preset fuzz >/dev/null
 cmake --build build/fuzz --target "${targets[@]/#/fuzz_}" >&2
 mkdir -p build/fuzz/failures
 

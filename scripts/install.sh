@@ -6,7 +6,7 @@ usage() {
   cat <<'TEXT'
 Usage: scripts/install.sh GROUP... [--optional GROUP...]
 
-The groups are build, kafka, secure, basic-test, test, full, pictures, package, windows and macos.
+The groups are build, kafka, secure, basic-test, test, fuzz, editor, full, pictures, package, windows and macos.
 Exits with status 1 if a required package is still missing. With CI=true every package is required.
 With BROKERSCOPE_SKIP_INSTALL=1 it does nothing, for libraries that you installed in another way.
 TEXT

@@ -10,7 +10,7 @@ while [ $# -gt 0 ]; do
     --minutes) minutes=${2:?--minutes needs a value}; shift 2 ;;
     --asan) build=soak-asan; shift
       configure=(--preset debug -B build/soak-asan -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=64 -DBROKERSCOPE_TESTS=OFF
-        -DBROKERSCOPE_WERROR=OFF -DBROKERSCOPE_SANITIZE=address "-DBROKERSCOPE_DEBUG_FLAGS=-O0 -g1") ;;
+        -DBROKERSCOPE_WERROR=OFF -DBROKERSCOPE_SANITIZE=address "-DCMAKE_CXX_FLAGS_DEBUG=-O0 -g1") ;;
     -h|--help) sed -n '2,3s/^# //p' scripts/soak.sh; exit 0 ;;
     *) echo "soak.sh: Unknown option $1." >&2; exit 2 ;;
   esac

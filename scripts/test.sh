@@ -12,9 +12,9 @@ Without options: one build, all unit and offline tests, and the window's five ma
 of scripts/run.sh if it has run and there is no build/dev.
 
   --filter REGEX  build and run only the tests whose name matches, such as unit/core/groups or Suite.Case
-  --all           what CI runs: also sanitizers, fuzz corpora, linters, and secured and failing brokers
-  --quick         as --all, but without the sanitizer build and its fuzz corpora
-  --full          as --all, and also fuzzing, the oldest Kafka and every variant of the broker tests, the default compiler,
+  --all           what CI runs: also the offline core under the sanitizers of g++, fuzz corpora, linters, and secured and failing brokers
+  --quick         as --all, but without the sanitizer build
+  --full          as --all, and also fuzzing, the oldest Kafka, every variant of the broker tests, clang-tidy and g++ on everything,
                   the build without Qt, the compile checks for macOS and mingw, and the newest toolchain (needs micromamba)
 
 Tests that lack an optional tool are skipped and named. With CI=true in the environment that is a failure.
@@ -25,6 +25,10 @@ all=0 quick=0 full=0 filter=()
 
 say() { echo "test: $*" >&2; }
 fail() { say "$*"; exit 1; }
+end_phase() {
+  say "$1 took $SECONDS s"
+  SECONDS=0
+}
 
 while [ $# -gt 0 ]; do
   case $1 in
@@ -40,7 +44,7 @@ done
 [ $quick$full != 11 ] || { say "--quick and --full exclude each other."; exit 2; }
 
 if [ $full = 1 ]; then
-  level=full preset=full groups=(kafka secure test full)
+  level=full preset=full groups=(kafka secure test fuzz editor full)
 elif [ $all = 1 ] || [ $quick = 1 ]; then
   level=all preset=dev groups=(kafka secure test)
 else
@@ -66,22 +70,14 @@ configure() {
   echo "$*" >"$stamp"
 }
 
-# Its tests join the ctest run of the main build.
+# add_sanitizer_build PRESET: its tests join the ctest run of the main build.
 add_sanitizer_build() {
-  if (
-    [[ ${CXX:-} == *clang* ]] || unset CC CXX
-    configure asan -DBROKERSCOPE_FUZZ_COVERAGE=$full -DBROKERSCOPE_OPTIMIZE_DECODER_ONLY=$((1 - full))
-  ); then
-    extra_tests=$PWD/build/asan
-    options+=(--also-build "$extra_tests")
-    return 0
-  fi
-  grep -qsx 'BROKERSCOPE_HAS_LIBFUZZER:INTERNAL=' build/asan/CMakeCache.txt || exit 1
-  # CMake would keep this result after clang is installed.
-  rm build/asan/CMakeCache.txt
-  [ "${CI:-}" != true ] || exit 1
-  skipped="Missing: clang with libFuzzer. The tests under asan/ are skipped: the sanitizers and the fuzz corpora."
-  say "$skipped"
+  (
+    [[ $1 = asan || ${CXX:-} == *clang* ]] || unset CC CXX
+    configure "$1"
+  ) || exit 1
+  extra_tests=$PWD/build/$1
+  options+=(--also-build "$extra_tests")
 }
 
 # The first failed expectation lies thousands of lines up, and the end of a log is what gets read.
@@ -103,10 +99,14 @@ export QT_QPA_PLATFORM=${QT_QPA_PLATFORM:-offscreen}
 
 bash scripts/install.sh build basic-test --optional "${groups[@]}"
 add_tools_to_path
+end_phase installing
 
-extra_tests='' skipped='' options=(--level "$level" ${filter[@]+"${filter[@]}"})
-[ $level = basic ] || [ $quick = 1 ] || add_sanitizer_build
-if [ $full = 1 ]; then
+extra_tests='' options=(--level "$level" ${filter[@]+"${filter[@]}"})
+[ ${#filter[@]} = 0 ] || python3 scripts/testing/edited_sources.py "build/$preset"
+if [ $all = 1 ] && [ $quick$full = 00 ]; then
+  add_sanitizer_build asan
+elif [ $full = 1 ]; then
+  add_sanitizer_build fuzz
   # That it builds is the test: the same programs run in the other two builds.
   configure core-only -DBROKERSCOPE_TESTS=OFF
   options+=(--also-build "$PWD/build/core-only")
@@ -114,13 +114,14 @@ fi
 configure $preset -DBROKERSCOPE_TESTS=ON "-DBROKERSCOPE_EXTRA_TEST_DIRS=$extra_tests"
 
 # A build folder whose tests ctest does not see would pass unseen.
-[ -z "$extra_tests" ] || ctest --test-dir "build/$preset" -N 2>/dev/null | grep ': asan/' >/dev/null ||
-  fail "The tests of build/asan are missing from the ctest run: remove build/$preset and start again."
+[ -z "$extra_tests" ] || ctest --test-dir "build/$preset" -N 2>/dev/null | grep ": ${extra_tests##*/}/" >/dev/null ||
+  fail "The tests of $extra_tests are missing from the ctest run: remove build/$preset and start again."
+
+end_phase configuring
 
 stop_leftover_brokers
 trap stop_leftover_brokers EXIT
 status=0
 python3 scripts/testing/run_tests.py "$PWD/build/$preset" "${options[@]}" 7>&- | tee build/test-run.log || status=$?
 [ $status = 0 ] || repeat_failure build/test-run.log
-[ -z "$skipped" ] || say "$skipped"
 exit $status

@@ -21,4 +21,4 @@ target_compile_definitions(app_cli PRIVATE BROKERSCOPE_VERSION="${PROJECT_VERSIO
 add_executable(bscope main.cpp)
 target_link_libraries(bscope PRIVATE app_cli)
 brokerscope_program(bscope DESCRIPTION "Brokerscope on the command line")
-brokerscope_system_sources(support/console.cpp support/input_buffer.cpp support/standard_output.cpp)
+brokerscope_system_sources(streams/console.cpp streams/input_buffer.cpp streams/standard_output.cpp)

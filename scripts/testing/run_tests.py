@@ -8,6 +8,7 @@ import re
 import subprocess
 import sys
 import threading
+import time
 from pathlib import Path
 
 from test_catalog import Test, cases_in_sources, listed_tests
@@ -37,9 +38,11 @@ def missing_tools(tests: list[Test]) -> list[Tool]:
 def build_targets(build: Path, targets: list[str]) -> None:
     """Ninja's progress goes to a terminal only. Its errors are always printed."""
     report(f"building {build.name}")
+    start = time.monotonic()
     command = ["ninja", "-C", str(build), *([] if sys.stderr.isatty() else ["--quiet"]), *targets]
     if subprocess.run(command, stdout=sys.stderr, env=os.environ | BUILD_ENVIRONMENT, check=False).returncode != 0:
         sys.exit(f"test: The {build.name} build failed: see the errors above.")
+    report(f"building {build.name} took {time.monotonic() - start:.0f} s")
 
 
 def prepare(build: Path, other_builds: list[Path], tests: list[Test]) -> None:

@@ -13,7 +13,7 @@ from test_catalog import Test
 sys.path.append(str(Path(__file__).resolve().parents[1] / "checks"))
 from releases import NEWEST, OLDEST, RELEASES  # noqa: E402
 
-EXCLUDED_BY_LEVEL = {"basic": r"^label:.*(kafka|lint|full)", "all": r"^label:.*full", "full": None}
+EXCLUDED_BY_LEVEL = {"basic": r"^label:.*(kafka|lint|fuzz|full)", "all": r"^label:.*full", "full": None}
 # Every level connects, composes, inspects bytes, watches a group and browses offsets in the window, on one broker.
 MAIN_TASKS = r"/gui:(ConnectedWindow|Inspecting|GroupsOfTheWindow|TopicsOfTheWindow)\."
 # These share a program, and therefore its label, with tests that need a broker.
@@ -85,7 +85,7 @@ def is_in_level(test: Test, level: str) -> bool:
 
 
 def select(tests: list[Test], level: str, name_filter: re.Pattern[str] | None) -> list[Test]:
-    """A filter selects from all levels. Nothing runs twice, except that `full` repeats the sanitizers' tests without them."""
+    """A filter selects from all levels. Nothing runs twice, so what the preset `asan` has runs only there."""
     chosen = [test for test in tests if (name_filter.search(test.name) if name_filter else is_in_level(test, level))]
     names = {test.name for test in chosen}
 
@@ -93,6 +93,6 @@ def select(tests: list[Test], level: str, name_filter: re.Pattern[str] | None) -
         if test.is_case:
             return f"{test.prefix}:all" in names
         build, _, name_in_build = test.name.partition("/")
-        return level != "full" and build != "asan" and f"asan/{name_in_build}" in names
+        return build != "asan" and f"asan/{name_in_build}" in names
 
     return [test for test in chosen if not is_repeat(test)]

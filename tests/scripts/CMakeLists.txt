@@ -4,8 +4,8 @@ if(BROKERSCOPE_SANITIZE)
 endif()
 get_filename_component(preset ${CMAKE_BINARY_DIR} NAME)
 
-foreach(suite systems selection macos_bundle)
+foreach(suite systems selection edited_sources build_progress macos_bundle)
   add_test(NAME ${preset}/scripts:${suite} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(${preset}/scripts:${suite} PROPERTIES TIMEOUT 600
-                       ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/scripts/testing;BUILD_DIR=${CMAKE_BINARY_DIR}")
+                       ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/scripts/testing:${CMAKE_SOURCE_DIR}/scripts/setup;BUILD_DIR=${CMAKE_BINARY_DIR}")
 endforeach()

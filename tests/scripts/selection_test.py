@@ -56,10 +56,10 @@ class Levels(unittest.TestCase):
         self.assertEqual(self.names("basic", "Hex|limits"), ["Hex.Reads", "limits"])
         self.assertEqual(self.names("basic", "core/base"), ["all"])
 
-    def test_only_full_repeats_the_tests_of_the_sanitizer_build(self):
-        sanitized = Test("asan/unit/core/base:all")
+    def test_only_the_tests_of_the_fuzz_build_are_repeated_without_sanitizers(self):
+        sanitized, fuzzed = Test("asan/unit/core/base:all"), Test("fuzz/unit/core/base:all")
         self.assertEqual(select([*self.TESTS[:2], sanitized], "all", None), [sanitized])
-        self.assertEqual(select([*self.TESTS[:2], sanitized], "full", None), [self.TESTS[0], sanitized])
+        self.assertEqual(select([*self.TESTS[:2], fuzzed], "full", None), [self.TESTS[0], fuzzed])
 
     def test_the_suites_of_the_main_tasks_exist(self):
         cases = [case for case in cases_in_sources(Path(os.environ["BUILD_DIR"])) if "kafka" in case.labels]

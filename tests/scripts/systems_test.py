@@ -19,7 +19,7 @@ PACKAGES = """\
   maven           maven       maven  maven
 [basic-test test]
 ? clang-16|clang  clang
-[test]
+[test fuzz editor full]
 ? clang-tidy-22
 [secure]
   krb5-kdc
@@ -55,7 +55,9 @@ class System(unittest.TestCase):
             (self.root / "bin" / name).symlink_to(shutil.which(name))
         (self.root / "bin/python3").symlink_to(sys.executable)
         (self.root / "scripts/setup").mkdir()
-        for name in ("install.sh", "run.sh", "setup/releases.sh", "setup/system.sh", "test.sh"):
+        (self.root / "scripts/testing").mkdir()
+        shutil.copy(SCRIPTS / "testing/edited_sources.py", self.root / "scripts/testing")
+        for name in ("install.sh", "run.sh", "setup/build_progress.py", "setup/releases.sh", "setup/system.sh", "test.sh"):
             shutil.copy(SCRIPTS / name, self.root / "scripts" / name)
         (self.root / "schemas").mkdir()
         shutil.copy(SCRIPTS.parent / "schemas/releases.txt", self.root / "schemas")
@@ -131,11 +133,11 @@ class Debian(System):
         self.assertEqual(self.calls("cmake"), [])
         self.assertIn("continuing", self.script("install.sh", "build", "--optional", "secure"))
 
-    def test_the_sanitizers_are_skipped_only_for_a_missing_libfuzzer(self):
+    def test_ci_has_the_sanitizers_of_gcc_and_the_full_run_those_of_clang(self):
         self.simulate("bin/cmake", "exit 1")
-        self.assertNotIn("skipped", self.script("test.sh", "--all", status=1))
-        (self.root / "build/asan/CMakeCache.txt").write_text("BROKERSCOPE_HAS_LIBFUZZER:INTERNAL=\n")
-        self.assertIn("The tests under asan/ are skipped", self.script("test.sh", "--all", status=1))
+        for option, preset in (("--all", "asan"), ("--full", "fuzz"), ("--quick", "dev")):
+            self.script("test.sh", option, status=1)
+            self.assertEqual(self.calls("cmake")[-1].split()[2], preset)
 
     def test_the_tests_use_the_build_of_run_only_without_options_and_a_development_build(self):
         self.simulate("bin/cmake", "exit 1")
