@@ -6,7 +6,6 @@
 #include "ui/style/metrics.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/tables/text_table.h"
-#include "ui/widgets/title_bar.h"
 
 #include <QBoxLayout>
 #include <QHeaderView>
@@ -55,8 +54,6 @@ QStringList producedRecordLines(const std::vector<WritePreview>& previews) {
 
 ClusterPreview::ClusterPreview(QWidget* parent)
     : QWidget(parent)
-    , m_title(new TitleBar({}, TitleBar::Height::Header, this))
-    , m_colour(new QLabel(this))
     , m_banner(new MessageBar(this))
     , m_effects(new TextTable({{"resource", tr("Resource")},
                                {"name", tr("Name")},
@@ -68,7 +65,6 @@ ClusterPreview::ClusterPreview(QWidget* parent)
     , m_table(m_effects->makeView("effects-of-the-request", tr("Effects of the request"), this))
     , m_destination(new QLabel(this))
     , m_incremental(new QLabel(this)) {
-    m_title->addBefore(m_colour);
     m_banner->hideCloseButton();
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
@@ -97,7 +93,6 @@ void ClusterPreview::setUpLayout() {
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(0);
-    layout->addWidget(m_title);
     layout->addWidget(m_banner);
     layout->addWidget(m_table, 1);
     layout->addLayout(footer);
@@ -109,10 +104,6 @@ void ClusterPreview::ask(WriteQuestion question) {
     m_delay.stop();
     m_previews.clear();
     m_isRead = false;
-    m_title->setHeading(m_question.cluster.name);
-    m_title->setVisible(!m_question.cluster.name.isEmpty());
-    m_colour->setPixmap(clusterIcon(m_question.cluster).pixmap(Metrics::IconSize));
-    m_colour->setVisible(m_question.cluster.tint.has_value());
     if (refusal().isEmpty()) {
         m_delay.start(m_question.delayMs);
     }
@@ -166,10 +157,7 @@ bool ClusterPreview::isDestructive() const {
 void ClusterPreview::showBanner() {
     constexpr qsizetype kMaxBannerSentences = 4;
     if (!refusal().isEmpty()) {
-        const QString& name = m_question.cluster.name;
-        m_banner->showMessage(StatusKind::Error,
-                              name.isEmpty() ? tr("Nothing can be sent.") : tr("Nothing is sent to %1.").arg(name),
-                              refusal());
+        m_banner->showMessage(StatusKind::Error, tr("Nothing can be sent."), refusal());
         return;
     }
     QString headline = tr("Send these writes?");

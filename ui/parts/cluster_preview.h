@@ -2,7 +2,6 @@
 
 #include "core/workbench/preview/write_gate.h"
 #include "ui/models/base/pool_work.h"
-#include "ui/style/cluster_label.h"
 
 #include <QLabel>
 #include <QTableView>
@@ -23,12 +22,11 @@ struct WriteQuestion {
     bool countsEffects = false;     // "Change 3 settings" may replace the headline and the button
     bool mayConfirmUnread = false;  // the user knows the requests, and they stay in the connected cluster
     int delayMs = 0;                // before anything is read
-    ClusterLabel cluster = {};      // where the question has a part for each of two
-    QString refusal = {};           // why this cluster gets nothing; then nothing is read
+    QString refusal = {};           // why nothing can be sent; then nothing is read
     QString warning = {};           // below the headline
 };
 
-// One cluster's part of the question before a write. It passes the requests through reviewWrites() in the pool, and
+// The body of the question before a write. It passes the requests through reviewWrites() in the pool, and
 // shows their destinations and effects. GUI thread.
 class ClusterPreview : public QWidget {
     Q_OBJECT
@@ -62,8 +60,6 @@ private:
     void showBanner();
     void showFooter(std::size_t omittedRows);
 
-    TitleBar* m_title;
-    QLabel* m_colour;
     MessageBar* m_banner;
     TextTable* m_effects;
     QTableView* m_table;

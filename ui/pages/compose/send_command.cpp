@@ -41,8 +41,7 @@ SendCommand::SendCommand(CurrentTab& current, RequestSender& sender, ClusterAcce
     parts.tools.setSeriesGuard(std::bind_front(&SendCommand::holdsSeriesBack, this));
     connect(&parts.header.target(), &TargetBox::otherClusterSelected, this, &SendCommand::setSecondCluster);
     connect(&access, &ClusterAccess::othersChanged, this, &SendCommand::showSecondCluster);
-    connect(&parts.confirmation, &SendConfirmation::secondClusterCopied, this, &SendCommand::showSecondCluster);
-    connect(&parts.confirmation, &SendConfirmation::aboutToWriteToSecond, &access, &ClusterAccess::reload);
+    connect(&current.draft(), &DraftModel::draftChanged, this, &SendCommand::showSecondButton);
     connect(&sender, &RequestSender::pairFinished, this, &SendCommand::showPair);
     connect(&parts.tabs, &TabController::currentChanged, this, [this] {
         stopConnecting();
@@ -69,16 +68,28 @@ void SendCommand::setSecondCluster(const QString& profileId) {
 }
 
 void SendCommand::showSecondCluster() {
+    showSecondButton();
+    m_parts.header.target().setOtherClusters(m_access.others(), QString::fromStdString(m_current->stored.alsoSendTo));
+}
+
+void SendCommand::showSecondButton() {
     constexpr int kMaxNameLetters = 18;
-    const ClusterLabel second = m_access.labelOf(secondId());
+    const ClusterLabel second = m_access.labelOf(QString::fromStdString(m_current->stored.alsoSendTo));
+    m_second->setVisible(second.isSecond() && !m_current->isResponse());
+    if (m_second->isHidden()) {
+        return;
+    }
     const QFontMetrics metrics = m_second->fontMetrics();
     const QString name = metrics.elidedText(second.name, Qt::ElideMiddle, kMaxNameLetters * metrics.averageCharWidth());
-    m_second->setText(tr("+ %1").arg(clusterButtonText(name)));
+    if (m_current.secondClusterId().isEmpty()) {
+        m_second->setText(tr("Not to %1").arg(clusterButtonText(name)));
+        m_second->setToolTip(tr("This request is a write, and %1 gets only reads").arg(second.name));
+    } else {
+        m_second->setText(tr("+ %1").arg(clusterButtonText(name)));
+        m_second->setToolTip(tr("Also send to %1").arg(second.name));
+    }
     m_second->setIcon(second.tint ? clusterIcon(second) : icon(QStringLiteral("warning"), IconRole::Warning));
-    m_second->setToolTip(tr("Also send to %1").arg(second.name));
     m_second->setAccessibleName(m_second->toolTip());
-    m_second->setVisible(second.isSecond() && !m_current->isResponse());
-    m_parts.header.target().setOtherClusters(m_access.others(), second.profileId);
 }
 
 void SendCommand::cancel() {
@@ -134,13 +145,13 @@ void SendCommand::sendOrCancel() {
         cancel();
         return;
     }
-    const bool hasSecond = !secondId().isEmpty() && m_sender.state() != ClusterState::Disconnected;
+    const bool hasSecond = !m_current.secondClusterId().isEmpty() && m_sender.state() != ClusterState::Disconnected;
     if (!hasSecond && !m_access.canConnectOwn()) {
         sendConnected();
     } else if (m_current->isResponse() || !m_parts.guard.problem().isEmpty()) {
         m_parts.notices.reportInvalidInput();
     } else {
-        connectThen(secondId(), [this] {
+        connectThen(m_current.secondClusterId(), [this] {
             if (m_sender.clusters() == nullptr || selectCommonVersion(*m_sender.clusters())) {
                 sendConnected();
             }
@@ -187,7 +198,7 @@ bool SendCommand::selectCommonVersion(const ClusterPair& clusters) {
 }
 
 // What the second cluster did not get as the form shows it.
-QStringList SendCommand::pairNotes(const RequestTab& tab) const {
+QStringList SendCommand::pairNotes() const {
     const ClusterPair* clusters = m_sender.clusters();
     if (clusters == nullptr || !clusters->second.failure.isEmpty()) {
         return {};
@@ -199,10 +210,7 @@ QStringList SendCommand::pairNotes(const RequestTab& tab) const {
     if (target == TargetKind::Broker || target == TargetKind::Address) {
         notes.append(tr("The target applies to %1 only. On %2, the request is routed automatically.").arg(own, second));
     }
-    if (const SharedConversation& held = tab.responses.back().reply.conversation;
-        held != nullptr && !held->holding().empty()) {
-        notes.append(tr("The conversation continues on %1 only. %2 gets no further steps.").arg(own, second));
-    }
+
     return notes;
 }
 
@@ -222,7 +230,7 @@ void SendCommand::showPair(const SharedTab& tab, const PairReport& report) {
     if (m_parts.confirmation.isAsking()) {
         return;
     }
-    QStringList lines = report.problems + (report.hasResult ? pairNotes(*tab) : QStringList());
+    QStringList lines = report.problems + (report.hasResult ? pairNotes() : QStringList());
     if (lines.isEmpty()) {
         return;
     }
@@ -235,21 +243,17 @@ void SendCommand::showPair(const SharedTab& tab, const PairReport& report) {
     }
     messages.showMessage(report.problems.isEmpty() ? StatusKind::Info : StatusKind::Error, lines.first(),
                          lines.mid(1).join(u'\n'));
-    if (!report.secondQuestion.isEmpty()) {
-        connect(messages.addAction(tr("Review and send…")), &QPushButton::clicked, this,
-                [this, reason = report.secondQuestion] { m_parts.confirmation.askBecause(reason); });
-    }
 }
 
 bool SendCommand::holdsSeriesBack(const QString& name, const std::function<void()>& retry) {
     if (m_current->isResponse()) {
         return false;
     }
-    if (!secondId().isEmpty() && m_seriesOnOwnCluster.lock() != m_current.tab()) {
+    if (!m_current.secondClusterId().isEmpty() && m_seriesOnOwnCluster.lock() != m_current.tab()) {
         const QString own = m_access.ownLabel().name;
-        m_parts.messages.showMessage(
-            StatusKind::Info,
-            tr("%1 works on one cluster, and leaves out %2.").arg(name, m_access.labelOf(secondId()).name));
+        m_parts.messages.showMessage(StatusKind::Info,
+                                     tr("%1 works on one cluster, and leaves out %2.")
+                                         .arg(name, m_access.labelOf(m_current.secondClusterId()).name));
         const QPushButton* accept = m_parts.messages.addAction(tr("Use %1 only").arg(clusterButtonText(own)));
         connect(accept, &QPushButton::clicked, this, [this, retry] {
             m_seriesOnOwnCluster = m_current.tab();

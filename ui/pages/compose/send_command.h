@@ -48,13 +48,13 @@ Q_SIGNALS:
     void secondClusterSelected(const QString& profileId);
 
 private:
-    QString secondId() const { return QString::fromStdString(m_current->stored.alsoSendTo); }
     void showSecondCluster();
+    void showSecondButton();
     void connectThen(const QString& secondId, const std::function<void()>& then);
     void stopConnecting();
     void sendConnected();
     bool selectCommonVersion(const ClusterPair& clusters);  // false: there is none, as the page reports
-    QStringList pairNotes(const RequestTab& tab) const;
+    QStringList pairNotes() const;
     void showPair(const SharedTab& tab, const PairReport& report);
     bool holdsSeriesBack(const QString& name, const std::function<void()>& retry);
 

@@ -24,6 +24,7 @@
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -251,35 +252,40 @@ TEST_F(TwoClusters, NothingIsSentWithoutACommonVersion) {
     EXPECT_TRUE(m_own.requests().empty());
 }
 
-TEST_F(TwoClusters, AWriteIsAlwaysAskedAboutAndGetsEachClustersTopicId) {
-    openProduce(fmt::format(R"("topicId":"{}")", kOwnTopicId));
-    sendUntilAsked();
-    question().waiver().setChecked(true);
-    confirmUntil(1);
-    addSecond();
-    page().target().setValue(m_own.address());
-    sendUntilAsked();
-    EXPECT_TRUE(question().waiver().isHidden());
-    EXPECT_THAT(question().second()->destination().text().toStdString(), HasSubstr(m_second.address().toStdString()));
-    EXPECT_TRUE(m_second.requests().empty());
-    confirmUntil(3);
-    EXPECT_THAT(m_own.requests(), ::testing::ElementsAre(HasSubstr(kOwnTopicId), HasSubstr(kOwnTopicId)));
-    EXPECT_THAT(m_second.requests(), ::testing::ElementsAre(HasSubstr(kSecondTopicId)));
-    page().target().setValue(QStringLiteral("auto"));
-    sendUntilAsked();
-}
-
-TEST_F(TwoClusters, ALockThatIsSetDuringTheQuestionHolds) {
+TEST_F(TwoClusters, AWriteGoesOnlyToTheOwnClusterAndTheTabSaysSo) {
+    const auto buttonText = [this] { return page().findChild<QToolButton*>(QStringLiteral("alsoSendTo"))->text(); };
     openProduce();
     addSecond();
+    EXPECT_EQ(buttonText(), u"Not to old");
     sendUntilAsked();
-    m_profiles[1].readOnly = true;
-    saveTheProfiles();
+    EXPECT_THAT(question().banner().nextStep().toStdString(), HasSubstr("not sent to the second cluster"));
     confirmUntil(1);
-    ASSERT_TRUE(QTest::qWaitFor([this] { return message().starts_with("old: "); }));
-    EXPECT_THAT(message(), HasSubstr("read-only"));
-    sendUntilAsked();
-    EXPECT_EQ(question().sendButton().text(), u"Send Produce (new only)");
+    EXPECT_THAT(m_own.requests(), ::testing::ElementsAre(HasSubstr(kOwnTopicId)));
+    EXPECT_TRUE(m_second.requests().empty());
+    EXPECT_EQ(page().tab().stored.alsoSendTo, "id-2");
+    page().chooseApi(api_key::kListGroups);
+    addSecond();
+    EXPECT_EQ(buttonText(), u"+ old");
+}
+
+TEST_F(TwoClusters, NoRequestThatJoinsAGroupOrBeginsATransactionHasASecondCluster) {
+    for (const char* name : {"JoinGroup", "ConsumerGroupHeartbeat", "ShareGroupHeartbeat", "StreamsGroupHeartbeat",
+                             "InitProducerId", "AddPartitionsToTxn"}) {
+        page().chooseApi(m_window->registry().apiByName(name)->key);
+        addSecond();
+        EXPECT_EQ(page().current().secondClusterId(), u"") << name;
+    }
+}
+
+TEST_F(TwoClusters, ALockedWindowWritesNowhere) {
+    m_profiles[0].readOnly = true;
+    saveTheProfiles();
+    startTheProgram();
+    openProduce();
+    addSecond();
+    sendUntil([this] { return message().contains("read-only"); });
+    EXPECT_FALSE(question().isAsking());
+    EXPECT_TRUE(m_own.requests().empty());
     EXPECT_TRUE(m_second.requests().empty());
 }
 
@@ -326,13 +332,14 @@ TEST_F(TwoClusters, RunAllListsWhatDiffersAndCapturesPerCluster) {
     const CollectionPanel& panel = runOnBoth();
     ASSERT_TRUE(
         QTest::qWaitFor([&] { return panel.question().isAsking() && panel.question().sendButton().isEnabled(); }));
-    EXPECT_EQ(panel.question().second()->previews().size(), 1U);
     panel.question().sendButton().click();
     ASSERT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().contains(u"passed"); }));
-    EXPECT_EQ(panel.messages().cause().toStdString(), "new: 3 of 3 passed. old: 3 of 3 passed.");
-    EXPECT_EQ(panel.messages().nextStep().toStdString(), "Responses that differ (1 of 3): 2-groups.");
+    EXPECT_EQ(panel.messages().cause().toStdString(), "new: 3 of 3 passed. old: 2 of 2 passed.");
+    EXPECT_THAT(panel.messages().nextStep().toStdString(),
+                ::testing::StartsWith("Responses that differ (1 of 2): 2-groups."));
+    EXPECT_THAT(panel.messages().nextStep().toStdString(), HasSubstr("old did not get 1 request"));
     EXPECT_THAT(m_own.requests(), ::testing::ElementsAre(HasSubstr("ListGroups v3"), HasSubstr(kOwnTopicId)));
-    EXPECT_THAT(m_second.requests(), ::testing::ElementsAre(HasSubstr("ListGroups v3"), HasSubstr(kSecondTopicId)));
+    EXPECT_THAT(m_second.requests(), ::testing::ElementsAre(HasSubstr("ListGroups v3")));
 }
 
 }  // namespace

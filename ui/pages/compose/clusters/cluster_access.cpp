@@ -76,7 +76,6 @@ void ClusterAccess::reload() {
         const Profile* profile = profileOf(entry.first);
         Link& link = *entry.second;
         const bool isStale = profile == nullptr || connectionPartOf(*profile) != link.saved;
-        link.workbench->setReadOnly(isStale || profile->readOnly);
         if (isStale) {
             link.workbench->disconnectFromCluster();
         }
@@ -223,7 +222,7 @@ void ClusterAccess::connectSecond(const std::shared_ptr<Link>& link, const Secon
         done(reachedSecond(*link, std::unexpected(settings.error())));
         return;
     }
-    settings->readOnly = profile->readOnly;
+    settings->readOnly = true;
     // Both sides are written and read with the definitions of the window.
     settings->registry = {std::shared_ptr<void>(), &m_registry};
     settings->limits = m_own.settings().limits;

@@ -10,7 +10,7 @@ namespace brokerscope {
 class ClusterSession;
 
 // Connects the clusters that Compose sends to: the profile that the window shows, and other profiles. Each of those has
-// a workbench of its own, with its own login, lock and exchanges, until the window closes. GUI thread.
+// a read-only workbench of its own, with its own login and exchanges, until the window closes. GUI thread.
 class ClusterAccess : public QObject {
     Q_OBJECT
 
@@ -25,7 +25,7 @@ public:
     const std::vector<ClusterLabel>& others() const { return m_others; }
     ClusterLabel labelOf(const QString& profileId) const;  // also of a profile that was deleted
     ClusterLabel ownLabel() const;
-    // Reads the profiles again. Locks apply at once; a profile that was edited or deleted is disconnected.
+    // Reads the profiles again. A profile that was edited or deleted is disconnected.
     void reload();
 
     bool canConnectOwn() const;  // the window shows a profile, and is not connected

@@ -83,13 +83,6 @@ QString withFullStop(const QString& reason) {
     return reason.endsWith(u'.') ? reason : reason + u'.';
 }
 
-QString ReachedCluster::writeRefusal() const {
-    if (failure.isEmpty() && source.workbench->settings().readOnly) {
-        return PairTexts::tr("The connection is read-only.");
-    }
-    return failure;
-}
-
 std::optional<std::int16_t> ClusterPair::commonVersion(const SchemaRegistry& registry, int apiKey) const {
     const ApiInfo* api = registry.api(apiKey);
     if (api == nullptr) {
@@ -125,19 +118,6 @@ QString ClusterPair::versionsText(const SchemaRegistry& registry, int apiKey) co
                              : PairTexts::tr("%1 supports v%2.").arg(cluster->label.name, range));
     }
     return sentences.join(u' ');
-}
-
-void ClusterPair::nameParts(WriteQuestion& ofOwn, WriteQuestion& ofSecond) const {
-    for (const auto& [part, cluster] : {std::pair{&ofOwn, &own}, std::pair{&ofSecond, &second}}) {
-        part->cluster = cluster->label;
-        if (const QString refusal = cluster->writeRefusal(); !refusal.isEmpty()) {
-            part->refusal = withFullStop(refusal);
-        }
-    }
-    if (!own.source.clusterId().empty() && own.source.clusterId() == second.source.clusterId()) {
-        ofSecond.warning =
-            PairTexts::tr("%1 has the same cluster ID, so one cluster may get the writes twice.").arg(own.label.name);
-    }
 }
 
 Result<void> ClusterPair::adaptToSecond(SendRequest& request, bool isTargetOfSecond) const {

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "ui/parts/cluster_preview.h"
+#include "core/workbench/preview/write_gate.h"
+#include "ui/style/cluster_label.h"
 
 namespace brokerscope {
 
@@ -10,12 +11,9 @@ struct ReachedCluster {
     PreviewSource source = {};
     QString failure = {};      // why nothing can be sent to it; `source` is then empty
     QString environment = {};  // of its profile
-
-    // Why it gets no write; empty: it may get one. GUI thread.
-    QString writeRefusal() const;
 };
 
-// The cluster of the window, and the one of "Also send to". Only nameParts() needs the GUI thread.
+// The cluster of the window, and the one of "Also send to", whose connection is always read-only. Any thread.
 struct ClusterPair {
     ReachedCluster own;
     ReachedCluster second;
@@ -24,8 +22,6 @@ struct ClusterPair {
     std::optional<std::int16_t> commonVersion(const SchemaRegistry& registry, int apiKey) const;
     // "kafka-4.4 supports v3–13. kafka-3.9 does not support it."
     QString versionsText(const SchemaRegistry& registry, int apiKey) const;
-    // Gives the parts of the question before a write their clusters, and the refusals of those.
-    void nameParts(WriteQuestion& ofOwn, WriteQuestion& ofSecond) const;
 
     // Turns a request for the own cluster into one for the second. A broker id or an address as its target becomes
     // Auto, unless `isTargetOfSecond`; the topic ids of a draft become those of the same topics there. Errors: Other,

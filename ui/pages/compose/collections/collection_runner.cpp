@@ -27,16 +27,13 @@ bool hasPassed(const CollectedOutcome& outcome) {
     return outcome.verdict.outcome == RequestVerdict::Outcome::Passed || outcome.verdict.isUnneeded;
 }
 
-// Why it was not sent, or may have written. Empty: its response shows what happened.
+// Why it was not sent. Empty: its response shows what happened.
 QString secondProblem(const SecondOutcome& second, const std::string& file) {
-    QStringList parts{QString::fromUtf8(writeOutcomeText(second.outcome.writeOutcome))};
-    if (second.outcome.error) {
-        parts.prepend(withFullStop(QString::fromStdString(second.outcome.error->text())));
+    if (!second.outcome.error) {
+        return {};
     }
-    const QString problem = parts.join(u' ').trimmed();
-    return problem.isEmpty()
-               ? QString()
-               : CollectionRunner::tr("%1 on %2: %3").arg(requestTitle(file), second.cluster.name, problem);
+    const QString problem = withFullStop(QString::fromStdString(second.outcome.error->text()));
+    return CollectionRunner::tr("%1 on %2: %3").arg(requestTitle(file), second.cluster.name, problem);
 }
 
 struct PreparedRun {
@@ -196,7 +193,7 @@ void CollectionRunner::begin(const std::shared_ptr<const Collection>& collection
         connect(m_messages.addAction(tr("Run the rest")), &QPushButton::clicked, this, goOn);
         return;
     }
-    if (prepared.changes.empty() && (m_second == nullptr || m_second->prepared.changes.empty())) {
+    if (prepared.changes.empty()) {
         start(collection, prepared.variables, false);
     } else {
         askForChanges(collection, prepared);
@@ -205,7 +202,7 @@ void CollectionRunner::begin(const std::shared_ptr<const Collection>& collection
 
 void CollectionRunner::askForChanges(const std::shared_ptr<const Collection>& collection,
                                      const PreparedCollection& prepared) {
-    if (m_second == nullptr && m_workbench.settings().readOnly) {
+    if (m_workbench.settings().readOnly) {
         const CollectionChange& first = prepared.changes.front();
         m_messages.showMessage(
             StatusKind::Error,
@@ -221,31 +218,17 @@ void CollectionRunner::askForChanges(const std::shared_ptr<const Collection>& co
     WriteQuestion own{{&m_workbench, m_workbench.settings(), m_panel.cluster()},
                       plannedCollection(collection, prepared.variables, context),
                       requestCount(*collection) > 1 ? tr("Run requests") : tr("Run request")};
-    if (m_second == nullptr) {
-        m_question.ask(std::move(own));
-        return;
+    if (m_second != nullptr) {
+        own.requests = adaptedRequests(std::move(own.requests), m_second->adaptToOwn());
+        own.refusal = m_second->clusters.own.failure;
+        own.warning = tr("Writes are not sent to %1.").arg(m_second->clusters.second.label.name);
     }
-    own.requests = adaptedRequests(std::move(own.requests), m_second->adaptToOwn());
-    WriteQuestion second{.source = m_second->clusters.second.source,
-                         .requests =
-                             adaptedRequests(plannedCollection(collection, m_second->prepared.variables, context),
-                                             m_second->adaptToSecond(false)),
-                         .button = own.button,
-                         .refusal = m_second->refusal};
-    m_second->clusters.nameParts(own, second);
-    m_question.ask(std::move(own), std::move(second));
+    m_question.ask(std::move(own));
 }
 
-CollectionRunOptions CollectionRunner::optionsOf(const VariableScope& variables,
-                                                 const ClusterPreview* confirmed) const {
+CollectionRunOptions CollectionRunner::optionsOf(const VariableScope& variables) const {
     CollectionRunOptions options;
     options.variables = variables;
-    if (confirmed != nullptr) {
-        for (const WritePreview& listed : confirmed->previews()) {
-            options.mayChangeBy.insert(listed.origin.label);
-        }
-        options.checkAddress = unlistedAddressCheck(confirmed->question().source, confirmed->previews());
-    }
     options.isCancelled = [stop = m_stop] { return stop.isCancelled(); };
     options.mayCleanUp = [stop = m_stopCleanup] { return !stop.isCancelled(); };
     return options;
@@ -255,7 +238,13 @@ void CollectionRunner::start(const std::shared_ptr<const Collection>& collection
                              bool mayWrite) {
     m_stop = CancelToken();
     m_stopCleanup = CancelToken();
-    CollectionRunOptions options = optionsOf(variables, mayWrite ? &m_question.first() : nullptr);
+    CollectionRunOptions options = optionsOf(variables);
+    if (mayWrite) {
+        for (const WritePreview& listed : m_question.previews()) {
+            options.mayChangeBy.insert(listed.origin.label);
+        }
+        options.checkAddress = unlistedAddressCheck(m_question.question().source, m_question.previews());
+    }
     m_messages.clear();
     m_runs = collection;
     m_outcomeCount = 0;
@@ -266,11 +255,10 @@ void CollectionRunner::start(const std::shared_ptr<const Collection>& collection
     m_refusals = {};
     std::function<void()> afterwards = [this] { finishRun(); };
     if (m_second != nullptr) {
-        m_refusals = mayWrite ? std::array{m_question.first().refusal(), m_question.second()->refusal()}
-                              : std::array{m_second->clusters.own.failure, m_second->refusal};
+        m_refusals = {m_second->clusters.own.failure, m_second->refusal};
         options.adapt = m_second->adaptToOwn();
-        CollectionRunOptions second = optionsOf(m_second->prepared.variables, mayWrite ? m_question.second() : nullptr);
-        second.adapt = m_second->adaptToSecond(mayWrite);
+        CollectionRunOptions second = optionsOf(m_second->prepared.variables);
+        second.adapt = m_second->adaptToSecond();
         afterwards = [this, second] { runOnSecond(second); };
     }
     if (!m_refusals[0].isEmpty()) {
@@ -317,7 +305,6 @@ void CollectionRunner::runOnSecond(CollectionRunOptions options) {
         finishRun();
         return;
     }
-    m_access->reload();  // it may have been locked meanwhile
     const ClusterPair& clusters = m_second->clusters;
     m_running.start(
         this, runCollection(*clusters.second.source.workbench, m_runs, m_panel.terms().context, std::move(options)),
@@ -355,35 +342,46 @@ QStringList CollectionRunner::secondSummary(StatusKind& kind) const {
     std::size_t passed = 0;
     bool differs = false;
     QString firstProblem;
-    QString firstOpenWrite;
+    std::size_t leftOut = 0;
     for (const CollectedChain& chain : m_runs->chains()) {
+        bool hasWritten = false;
         for (const CollectedRequest& request : chain.requests) {
             const SecondOutcome* second = m_model.secondOutcome(request.file);
             if (second == nullptr) {
                 continue;
             }
+            hasWritten = hasWritten || (m_second->isWrite(request.path) && !second->outcome.verdict.isUnneeded);
+            if (hasWritten && !hasPassed(second->outcome)) {
+                ++leftOut;
+                continue;
+            }
             passed += hasPassed(second->outcome) ? 1 : 0;
             differs = differs || second->differenceCount.value_or(0) > 0;
-            const bool isOpenWrite = second->outcome.writeOutcome != WriteOutcome::None;
-            QString& first = isOpenWrite ? firstOpenWrite : firstProblem;
-            first = first.isEmpty() ? secondProblem(*second, request.file) : first;
+            if (firstProblem.isEmpty()) {
+                firstProblem = secondProblem(*second, request.file);
+            }
         }
     }
-    const auto sentenceOf = [all](const ClusterLabel& cluster, std::size_t count, const QString& refusal) {
-        return refusal.isEmpty() ? tr("%1: %2 of %3 passed.").arg(cluster.name).arg(count).arg(all)
+    const auto sentenceOf = [](const ClusterLabel& cluster, std::size_t count, std::size_t total,
+                               const QString& refusal) {
+        return refusal.isEmpty() ? tr("%1: %2 of %3 passed.").arg(cluster.name).arg(count).arg(total)
                                  : tr("Nothing was sent to %1: %2").arg(cluster.name, withFullStop(refusal));
     };
-    QStringList lines{sentenceOf(clusters.own.label, m_passed, m_refusals[0]) + u' ' +
-                      sentenceOf(clusters.second.label, passed, m_refusals[1])};
+    QStringList lines{sentenceOf(clusters.own.label, m_passed, all, m_refusals[0]) + u' ' +
+                      sentenceOf(clusters.second.label, passed, all - leftOut, m_refusals[1])};
     if (m_refusals[0].isEmpty() && m_refusals[1].isEmpty()) {
         lines += differenceLines(*m_runs, m_model);
     }
-    lines << firstOpenWrite << firstProblem;
+    if (leftOut > 0) {
+        lines.append(tr("%1 did not get %2: it gets no write, and nothing that follows one in a folder.")
+                         .arg(clusters.second.label.name, countText(leftOut, tr("request"), tr("requests"))));
+    }
+    lines << firstProblem;
     if (!m_second->environment.empty() && m_refusals[1].isEmpty()) {
         lines.append(tr("%1 used the environment %2.")
                          .arg(clusters.second.label.name, QString::fromStdString(m_second->environment)));
     }
-    if (passed < all) {
+    if (passed + leftOut < all) {
         kind = StatusKind::Error;
     } else if (differs && kind == StatusKind::Ok) {
         kind = StatusKind::Warning;

@@ -9,7 +9,6 @@
 namespace brokerscope {
 
 class ClusterAccess;
-class ClusterPreview;
 class CollectionModel;
 class CollectionPanel;
 class MessageBar;
@@ -50,7 +49,7 @@ private:
     void begin(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared);
     void askForChanges(const std::shared_ptr<const Collection>& collection, const PreparedCollection& prepared);
     void start(const std::shared_ptr<const Collection>& collection, const VariableScope& variables, bool mayWrite);
-    CollectionRunOptions optionsOf(const VariableScope& variables, const ClusterPreview* confirmed) const;
+    CollectionRunOptions optionsOf(const VariableScope& variables) const;
     void takeOutcome(const CollectedOutcome& outcome);
     void skipOwnCluster(const QString& refusal);
     void runOnSecond(CollectionRunOptions options);

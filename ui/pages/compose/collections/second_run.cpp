@@ -42,11 +42,17 @@ AdaptRequest SecondRun::adaptToOwn() const {
     };
 }
 
-AdaptRequest SecondRun::adaptToSecond(bool mayMakeTopics) const {
-    return [pair = clusters, captured = capturedTargets, mayMakeTopics](SendRequest& request, std::string_view path) {
-        useCommonVersion(pair, request);
-        request.mayMakeTopics = mayMakeTopics;
-        return pair.adaptToSecond(request, captured.contains(path));
+bool SecondRun::isWrite(std::string_view path) const {
+    return std::ranges::contains(prepared.changes, path, &CollectionChange::path);
+}
+
+AdaptRequest SecondRun::adaptToSecond() const {
+    return [run = *this](SendRequest& request, std::string_view path) -> Result<void> {
+        if (run.isWrite(path)) {
+            return failure(MessageId::Other, {"Writes are not sent to the second cluster"});
+        }
+        useCommonVersion(run.clusters, request);
+        return run.clusters.adaptToSecond(request, run.capturedTargets.contains(path));
     };
 }
 
@@ -140,9 +146,8 @@ QStringList differenceLines(const Collection& collection, const CollectionModel&
                                         CollectionModel::tr("compared responses"))));
     }
     if (!uncompared.isEmpty()) {
-        lines.append(
-            CollectionModel::tr("Not compared, because a cluster skipped them after a failure or did not respond: %1.")
-                .arg(firstRequestNames(uncompared)));
+        lines.append(CollectionModel::tr("Not compared, because a cluster did not get them or did not respond: %1.")
+                         .arg(firstRequestNames(uncompared)));
     }
     return lines;
 }

@@ -18,9 +18,10 @@ struct SecondRun {
     std::set<std::string, std::less<>> capturedTargets;  // the paths of requests whose target a response gives
     QString refusal;                                     // why it cannot run there
 
+    bool isWrite(std::string_view path) const;
     // Both give the requests without a version the newest common one.
     AdaptRequest adaptToOwn() const;
-    AdaptRequest adaptToSecond(bool mayMakeTopics) const;
+    AdaptRequest adaptToSecond() const;  // refuses the writes
 };
 
 // `terms` are those of the own cluster, with what earlier requests have captured on the second. Reads files.

@@ -50,11 +50,6 @@ void SendConfirmation::followAsking(bool isAsking) {
 }
 
 void SendConfirmation::confirm() {
-    if (const ClusterPreview* second = m_pane.second()) {
-        Q_EMIT aboutToWriteToSecond();
-        m_sender.sendToBoth(m_pane.first().refusal(), second->refusal());
-        return;
-    }
     if (m_pane.waiver().isChecked()) {
         m_waivedApis.insert(m_asked.api);
     }
@@ -76,13 +71,7 @@ void SendConfirmation::openIncremental() {
         Q_EMIT failed(QString::fromStdString(body.error().text()));
         return;
     }
-    const std::string alsoSendTo = m_current->stored.alsoSendTo;
     m_tabs.openComposed({apiKey, version, m_header.target().value().toStdString(), {}, std::move(body->draft), {}}, {});
-    if (!alsoSendTo.empty()) {
-        m_current->stored.alsoSendTo = alsoSendTo;
-        m_tabs.keepCurrent();
-        Q_EMIT secondClusterCopied();
-    }
     askIfNeeded();
 }
 
@@ -104,17 +93,13 @@ std::optional<SendConfirmation::Change> SendConfirmation::change() const {
 }
 
 bool SendConfirmation::mayBeWaived(const QString& caveat) const {
-    return caveat.isEmpty() && !hasTypedAddress() && m_current->stored.alsoSendTo.empty();
+    return caveat.isEmpty() && !hasTypedAddress();
 }
 
 bool SendConfirmation::askIfNeeded() {
     const auto found = change();
-    const ClusterPair* clusters = m_sender.clusters();
     // Read-only mode refuses by itself.
-    const bool isRefused = clusters != nullptr
-                               ? !clusters->own.writeRefusal().isEmpty() && !clusters->second.writeRefusal().isEmpty()
-                               : m_workbench.settings().readOnly;
-    if (!found || isRefused ||
+    if (!found || m_workbench.settings().readOnly ||
         (mayBeWaived(found->caveat) && (m_waivedApis.contains(found->api) || m_current.isRoutineStep()))) {
         return false;
     }
@@ -125,7 +110,7 @@ bool SendConfirmation::askIfNeeded() {
 
 void SendConfirmation::sendOrAsk() {
     if (!askIfNeeded()) {
-        m_sender.send(m_current->stored.alsoSendTo.empty() &&
+        m_sender.send(m_current.secondClusterId().isEmpty() &&
                       (change() || m_waivedApis.contains(m_current.sentApiName())));
     }
 }
@@ -160,7 +145,8 @@ void SendConfirmation::follow() {
     }
 }
 
-WriteQuestion SendConfirmation::questionFor(const PreviewSource& source, Result<SendRequest> request, int delayMs) {
+void SendConfirmation::review(int delayMs) {
+    m_described = {m_current.frame(), m_header.target().value()};
     const QString fixed = m_reason.isEmpty() ? m_asked.caveat : m_reason;
     const auto headline = [this, fixed](const std::vector<WritePreview>& previews) {
         const std::int32_t brokerId = previews.empty() ? -1 : previews.front().destination.brokerId;
@@ -169,31 +155,18 @@ WriteQuestion SendConfirmation::questionFor(const PreviewSource& source, Result<
                    : fixed;
     };
     std::vector<PlannedRequest> planned;
-    if (request) {
-        planned.push_back({std::move(*request)});
+    planned.push_back({m_sender.requestTo(m_header.target().target().value_or(RequestTarget()))});
+    WriteQuestion question{.source = {&m_workbench, m_workbench.settings(), m_current.cluster()},
+                           .requests = plannedList(std::move(planned)),
+                           .button = tr("Send %1").arg(m_asked.api),
+                           .headline = headline,
+                           .countsEffects = fixed.isEmpty(),
+                           .mayConfirmUnread = !hasTypedAddress(),
+                           .delayMs = delayMs};
+    if (!m_current->stored.alsoSendTo.empty()) {
+        question.warning = tr("Writes are not sent to the second cluster.");
     }
-    return {.source = source,
-            .requests = plannedList(std::move(planned)),
-            .button = tr("Send %1").arg(m_asked.api),
-            .headline = headline,
-            .countsEffects = fixed.isEmpty(),
-            .mayConfirmUnread = !hasTypedAddress() && m_sender.clusters() == nullptr,
-            .delayMs = delayMs,
-            .refusal = request ? QString() : withFullStop(QString::fromStdString(request.error().text()))};
-}
-
-void SendConfirmation::review(int delayMs) {
-    m_described = {m_current.frame(), m_header.target().value()};
-    WriteQuestion own = questionFor({&m_workbench, m_workbench.settings(), m_current.cluster()},
-                                    m_sender.requestTo(m_header.target().target().value_or(RequestTarget())), delayMs);
-    const ClusterPair* clusters = m_sender.clusters();
-    if (clusters == nullptr) {
-        m_pane.ask(std::move(own));
-        return;
-    }
-    WriteQuestion second = questionFor(clusters->second.source, m_sender.secondRequest(), delayMs);
-    clusters->nameParts(own, second);
-    m_pane.ask(std::move(own), std::move(second));
+    m_pane.ask(std::move(question));
 }
 
 }  // namespace brokerscope

@@ -12,8 +12,7 @@ class MessageBar;
 class TabController;
 
 // Asks, in place of the response, before Compose sends what modifies the cluster. The question follows edits of the
-// request and its target, so its button always sends what the question describes. A tab with a second cluster is
-// always asked about, in a part for each. GUI thread.
+// request and its target, so its button always sends what the question describes. GUI thread.
 class SendConfirmation : public QObject {
     Q_OBJECT
 
@@ -34,8 +33,6 @@ public:
 
 Q_SIGNALS:
     void failed(const QString& reason);
-    void secondClusterCopied();   // to the tab that it has just opened
-    void aboutToWriteToSecond();  // its lock may have changed since the question was asked
 
 private:
     struct Change {
@@ -47,7 +44,6 @@ private:
     std::optional<Change> change() const;
     void ask(const Change& asked);
     void review(int delayMs);
-    WriteQuestion questionFor(const PreviewSource& source, Result<SendRequest> request, int delayMs);
     bool mayBeWaived(const QString& caveat) const;
     void followAsking(bool isAsking);
     bool hasTypedAddress() const;

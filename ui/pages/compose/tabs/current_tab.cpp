@@ -5,6 +5,7 @@
 #include "core/exchange/summary/message_entities.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/value/json_writer.h"
+#include "core/workbench/raw_request.h"
 #include "ui/models/draft/embedded_values.h"
 #include "ui/parts/cluster_names.h"
 #include "ui/parts/request_draft.h"
@@ -94,6 +95,14 @@ std::shared_ptr<const ValueTree> CurrentTab::tree() const {
 ByteBuffer CurrentTab::frame() const {
     const auto decoded = tree();
     return decoded != nullptr ? *decoded->bytes : ByteBuffer();
+}
+
+QString CurrentTab::secondClusterId() const {
+    const std::string& selected = tab()->stored.alsoSendTo;
+    if (selected.empty() || changeByRawBytes(context().registry(), frame(), {{}, true}, context().limits())) {
+        return {};
+    }
+    return QString::fromStdString(selected);
 }
 
 QString CurrentTab::sentApiName() const {

@@ -87,7 +87,7 @@ SendRequest RequestSender::requestTo(RequestTarget target) {
 }
 
 const ClusterPair* RequestSender::clusters() const {
-    const bool isOfTab = m_clusters && m_clusters->second.label.profileId.toStdString() == m_current->stored.alsoSendTo;
+    const bool isOfTab = m_clusters && m_clusters->second.label.profileId == m_current.secondClusterId();
     return isOfTab ? &*m_clusters : nullptr;
 }
 
@@ -119,29 +119,22 @@ void RequestSender::send(bool isConfirmed) {
         return;
     }
     request->mayMakeTopics = isConfirmed;
-    if (const ClusterPair* pair = clusters()) {
-        startPair(std::move(*request), pair->own.failure, pair->second.failure, false);
-    } else if (m_current->stored.alsoSendTo.empty()) {
+    if (isConfirmed || m_current.secondClusterId().isEmpty()) {
         start(m_workbench.send(std::move(*request)));
+    } else if (clusters() != nullptr) {
+        startPair(std::move(*request));
     } else {
         Q_EMIT notConnected();
     }
 }
 
-void RequestSender::sendToBoth(const QString& ownRefusal, const QString& secondRefusal) {
-    if (auto request = clusters() != nullptr ? stampedRequest() : std::nullopt) {
-        startPair(std::move(*request), ownRefusal, secondRefusal, true);
-    }
-}
-
-void RequestSender::startPair(SendRequest request, const QString& ownRefusal, const QString& secondRefusal,
-                              bool isConfirmed) {
+void RequestSender::startPair(SendRequest request) {
     const SharedTab tab = m_current.tab();
+    const QString& ownRefusal = m_clusters->own.failure;
+    const QString& secondRefusal = m_clusters->second.failure;
     if (!secondRefusal.isEmpty()) {
         tab->sendingToSecond = refusedSending(secondRefusal);
     } else if (auto second = secondRequest()) {
-        second->mayChange = isConfirmed;
-        second->mayMakeTopics = isConfirmed;
         tab->sendingToSecond = m_clusters->second.source.workbench->send(std::move(*second));
     } else {
         tab->sendingToSecond = refusedSending(QString::fromStdString(second.error().text()));
@@ -172,8 +165,6 @@ void RequestSender::finishPair(const SharedTab& tab, const ClusterPair& clusters
                                                  [](const TabResponse& known) { return known.result.exchange; });
             responses[side] =
                 added != tab->responses.end() ? *added : TabResponse{.result = *result, .cluster = cluster};
-        } else if (side == 1 && result.error().id == MessageId::ChangeNotAllowed) {
-            report.secondQuestion = QString::fromStdString(result.error().arguments.front()) + u'.';
         }
         if (!result || result->exchange->failure) {
             const QString cause =

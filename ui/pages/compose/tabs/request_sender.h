@@ -7,9 +7,8 @@ namespace brokerscope {
 
 // What has gone wrong with a request to two clusters.
 struct PairReport {
-    QStringList problems;         // each begins with the name of its cluster
-    bool hasResult = false;       // the tab shows an exchange of this request
-    QString secondQuestion = {};  // why the second cluster gets it only after a confirmation
+    QStringList problems;    // each begins with the name of its cluster
+    bool hasResult = false;  // the tab shows an exchange of this request
 };
 
 // Sends the request of the current tab, and adds the response to that tab, which may no longer be the current one. It
@@ -26,12 +25,10 @@ public:
     void setState(ClusterState state) { m_state = state; }
     void refreshIfConnected();
 
-    // Only a confirmed request may create topics. A second cluster gets nothing that would change it.
+    // Only a confirmed request may create topics. A confirmed request goes only to the window's cluster.
     void send(bool isConfirmed);
-    // After a question with a part for each cluster. One with a refusal gets nothing.
-    void sendToBoth(const QString& ownRefusal, const QString& secondRefusal);
     void setClusters(std::optional<ClusterPair> clusters) { m_clusters = std::move(clusters); }
-    const ClusterPair* clusters() const;       // null: the current tab has no second cluster, or that was not reached
+    const ClusterPair* clusters() const;       // null: the request has no second cluster, or that was not reached
     Result<SendRequest> secondRequest();       // needs clusters(); errors: as ClusterPair::adaptToSecond()
     std::optional<SendRequest> makeRequest();  // nothing: not connected, or the input was rejected
     SendRequest requestTo(RequestTarget target);
@@ -55,7 +52,7 @@ private:
     using Sending = QFuture<Result<SendResult>>;
 
     std::optional<SendRequest> stampedRequest();
-    void startPair(SendRequest request, const QString& ownRefusal, const QString& secondRefusal, bool isConfirmed);
+    void startPair(SendRequest request);
     void finishPair(const SharedTab& tab, const ClusterPair& clusters, const std::array<Sending, 2>& sendings,
                     const ByteBuffer& sent);
     void start(
