@@ -109,7 +109,7 @@ TEST_F(TypedInput, AHighlightedCompletionIsTheValue) {
     EXPECT_EQ(shown("topics[0].topic"), "orders-test");
 }
 
-TEST_F(TypedInput, TabAndEnterTakeTheOnlySuggestion) {
+TEST_F(TypedInput, TabAndEnterCompleteOnlyAClosedList) {
     open("Fetch", 12);
     EntityOffers offers;
     offers.byEntity.insert(QStringLiteral("topicName"), {QStringLiteral("orders"), QStringLiteral("orders-test")});
@@ -125,10 +125,10 @@ TEST_F(TypedInput, TabAndEnterTakeTheOnlySuggestion) {
         QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
         return entered(path);
     };
-    EXPECT_EQ(complete("topics[0].topic", "tes", Qt::Key_Tab), "orders-test");
+    EXPECT_EQ(complete("topics[0].topic", "tes", Qt::Key_Tab), "tes");
     EXPECT_EQ(complete("topics[0].topic", "ord", Qt::Key_Return), "ord");
     EXPECT_THAT(shown("topics[0].topic"), ::testing::EndsWith("unknown topic"));
-    EXPECT_EQ(complete("topics[0].topic", "orders-", Qt::Key_Return), "orders-test");
+    EXPECT_EQ(complete("topics[0].topic", "orders-", Qt::Key_Return), "orders-");
     EXPECT_EQ(complete("isolationLevel", "read_c", Qt::Key_Return), "1");
 }
 

@@ -99,7 +99,7 @@ QWidget* makeEnumeration(QWidget* parent, const QModelIndex& index, const Edited
     addChoices(*combo, index,
                [](const Choice& choice) { return QStringLiteral("%1  %2").arg(choice.value).arg(choice.label); });
     combo->setProperty("isEnumeration", true);
-    refineCompletion(*combo);
+    refineCompletion(*combo, ListKind::Closed);
     return combo;
 }
 
@@ -137,7 +137,7 @@ QWidget* makeEntity(QWidget* parent, const QModelIndex& index, const Edited& edi
     combo->completer()->setModel(new QStringListModel(closestFirst, combo));
     // Otherwise the box replaces "Orders" with its entry "orders" when editing ends.
     combo->completer()->setCaseSensitivity(Qt::CaseSensitive);
-    refineCompletion(*combo);
+    refineCompletion(*combo, ListKind::Open);
     return combo;
 }
 

@@ -54,7 +54,7 @@ private:
 
 class SuggestionKeys : public QObject {
 public:
-    explicit SuggestionKeys(QComboBox& box) : QObject(&box), m_box(box) {}
+    SuggestionKeys(QComboBox& box, ListKind kind) : QObject(&box), m_box(box), m_kind(kind) {}
 
 protected:
     // The completer then passes the key on, which ends the editing as it does without a list.
@@ -68,7 +68,8 @@ protected:
         m_box.currentText().toLongLong(&isNumber);
         if (list.currentIndex().isValid()) {
             m_box.setEditText(list.currentIndex().data().toString());
-        } else if (list.model()->rowCount() == 1 && !isNumber && !m_box.currentText().isEmpty()) {
+        } else if (m_kind == ListKind::Closed && list.model()->rowCount() == 1 && !isNumber &&
+                   !m_box.currentText().isEmpty()) {
             m_box.setEditText(list.model()->index(0, 0).data().toString());
         }
         list.hide();
@@ -77,14 +78,15 @@ protected:
 
 private:
     QComboBox& m_box;
+    ListKind m_kind;
 };
 
 }  // namespace
 
-void refineCompletion(QComboBox& box) {
+void refineCompletion(QComboBox& box, ListKind kind) {
     QAbstractItemView* list = box.completer()->popup();
     passClicksThrough(*list);
-    list->installEventFilter(new SuggestionKeys(box));
+    list->installEventFilter(new SuggestionKeys(box, kind));
     // Queued, because the list opens after the text has changed.
     QObject::connect(
         box.lineEdit(), &QLineEdit::textEdited, list,

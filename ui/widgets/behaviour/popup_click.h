@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+
 class QComboBox;
 class QWidget;
 
@@ -9,8 +11,11 @@ namespace brokerscope {
 
 // A press outside a popup closes it and is lost. With this, it also clicks whatever is there.
 void passClicksThrough(QWidget& popup);
+// Whether a box accepts only what it lists, such as error codes, or also new names, such as topics.
+enum class ListKind : std::uint8_t { Open, Closed };
 // For an editable box whose completer has its final model. Besides passClicksThrough(), an exact match closes the list,
-// and Tab and Enter take the selected or the only suggestion. A number is left as it was typed.
-void refineCompletion(QComboBox& box);
+// and Tab and Enter take the selected suggestion. Of a closed list they also take the only one, unless a number was
+// typed.
+void refineCompletion(QComboBox& box, ListKind kind);
 
 }  // namespace brokerscope
