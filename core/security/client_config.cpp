@@ -324,6 +324,22 @@ bool ClientConfig::isSupported(std::string_view key) {
     return findConfigKey(key) != nullptr || isProviderKey(key);
 }
 
+bool ClientConfig::isLogin(std::string_view key) {
+    if (key == "sasl.mechanism" || key == "sasl.login.skip" || key == "sasl.handshake.version") {
+        return false;
+    }
+    return isSupported(key) &&
+           (key.starts_with("sasl.") || key.starts_with("ssl.keystore.") || key.starts_with("ssl.key."));
+}
+
+bool ClientConfig::hasLogin() const {
+    return std::ranges::any_of(m_entries, [](const auto& entry) { return isLogin(entry.first); });
+}
+
+void ClientConfig::removeLogin() {
+    std::erase_if(m_entries, [](const auto& entry) { return isLogin(entry.first); });
+}
+
 bool ClientConfig::isSecret(std::string_view key) {
     const ConfigKey* known = findConfigKey(key);
     return known != nullptr ? known->kind == ConfigKeyKind::Secret : affectsSecurity(key);

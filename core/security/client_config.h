@@ -47,6 +47,8 @@ public:
     Result<void> set(std::string_view key, std::string value, const std::string& place);
     // The other's entries win. A JAAS entry is replaced as a whole.
     void merge(const ClientConfig& other);
+    bool hasLogin() const;
+    void removeLogin();
 
     // With each reference such as ${env:NAME} replaced by the value of its config provider. Nothing else reads those
     // variables and files. Errors: BadConfig.
@@ -68,6 +70,8 @@ public:
     // Of canonical keys. Unsupported ones count as secret, since nobody knows what they hold.
     static bool isSupported(std::string_view key);
     static bool isSecret(std::string_view key);
+    // Whether the key identifies the client to a broker: a part of a SASL login, or of a client certificate.
+    static bool isLogin(std::string_view key);
 
 private:
     static Result<ClientConfig> fromFile(WrittenConfig written);

@@ -1,5 +1,6 @@
 #include "app/cli/live/cluster_options.h"
 
+#include "app/cli/live/profile_login.h"
 #include "app/cli/live/profile_secrets.h"
 #include "app/cli/streams/standard_output.h"
 #include "core/base/strings/nearest_name.h"
@@ -103,9 +104,16 @@ Result<ClientConfig> mergedClientConfig(Profile& profile, const ConnectionOption
     if (!config || !file) {
         return config ? file : config;
     }
-    profile.secrets.removeIf([&](const QString& key) {
-        return file->find(key.toStdString()) != nullptr || given->find(key.toStdString()) != nullptr;
-    });
+    ClientConfig overrides = *file;
+    overrides.merge(*given);
+    if (!options.bootstrap.empty()) {
+        std::ignore = overrides.set("bootstrap.servers", options.bootstrap, "-b");
+    }
+    const std::string ownSelection = options.config.empty() ? selection : "";
+    if (const auto confined = confineLogin(profile, *config, overrides, ownSelection); !confined) {
+        return std::unexpected(confined.error());
+    }
+    profile.secrets.removeIf([&overrides](const QString& key) { return overrides.find(key.toStdString()) != nullptr; });
     for (const auto& [key, value] :
          {std::pair{"bootstrap.servers", profile.bootstrap}, {"client.id", profile.clientId}}) {
         if (!value.isEmpty()) {

@@ -61,6 +61,37 @@ TEST_F(ProfileAddress, DoesNotGetTheLoginOfAnotherSelection) {
     std::filesystem::remove(config);
 }
 
+TEST_F(ProfileAddress, AnotherAddressNeedsItsOwnLogin) {
+    const testing::StubPeer dev([](auto&&...) {});
+    const testing::StubPeer prod([](auto&&...) {});
+    const std::string login = temporaryPath("prod.properties").generic_string();
+    std::ofstream(login) << "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=u\nsasl.password=p";
+    const std::string onlyAddress = temporaryPath("dev.properties").generic_string();
+    std::ofstream(onlyAddress) << "bootstrap.servers=" << address(dev);
+    const nlohmann::json profile{{"name", "p"}, {"bootstrap", address(prod)}, {"config", login}};
+    const auto run = [&profile](std::vector<std::string> arguments) {
+        arguments.insert(arguments.end(), {"--profile", "p", "--timeout", "100ms", "versions"});
+        return runWithProfiles(R"({"profiles":[)" + profile.dump() + "]}", arguments);
+    };
+    const std::vector<std::vector<std::string>> elsewhere{{"-b", address(dev)},
+                                                          {"-b", address(prod) + ',' + address(dev)},
+                                                          {"-X", "bootstrap.servers=" + address(dev)},
+                                                          {"-X", "bootstrap.servers="},
+                                                          {"-F", onlyAddress}};
+    for (const auto& arguments : elsewhere) {
+        const testing::CliRun refused = run(arguments);
+        EXPECT_EQ(refused.status, 2) << arguments.back();
+        EXPECT_THAT(refused.err, HasSubstr("the profile's login is not sent"));
+    }
+    constexpr int kNoResponse = 3;
+    EXPECT_EQ(run({"-b", address(prod)}).status, kNoResponse);
+    EXPECT_EQ(run({"-b", address(dev), "-X", "security.protocol=PLAINTEXT"}).status, kNoResponse);
+    EXPECT_EQ(run({"-b", address(dev), "-X", "sasl.username=d", "-X", "sasl.password=d"}).status, kNoResponse);
+    const testing::CliRun halfALogin = run({"-b", address(dev), "-X", "sasl.username=d"});
+    EXPECT_EQ(halfALogin.status, 2) << "the profile's password does not complete it";
+    EXPECT_THAT(halfALogin.err, HasSubstr("password"));
+}
+
 TEST(ProfileOption, AnUnknownKeyIsAWarning) {
     const auto run = runWithProfiles(R"({"profiles":[{"name":"p","proxy":1}]})", {"--profile", "p", "apis"});
     EXPECT_EQ(run.status, 0);
