@@ -14,6 +14,7 @@ constexpr auto kConfigKeys = std::to_array<ConfigKey>({
     {"bootstrap.servers", kTextKey, "metadata.broker.list"},
     {"client.id"},
     {"isolation.level"},
+    {"max.request.size", kTextKey, "message.max.bytes"},
     {"metadata.max.age.ms"},
     {"partitioner"},
     {"partitioner.class"},

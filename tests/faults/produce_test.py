@@ -290,6 +290,11 @@ class Produce(unittest.TestCase):
             self.assertIn("wrote 1 record to t;", process.stderr.read())
         self.assertEqual(self.broker.count("Produce"), 1)
 
+    def test_a_request_stays_within_the_configured_size(self):
+        self.produce("-X", "max.request.size=2500", given=(b"x" * 1000 + b"\n") * 20)
+        self.assertEqual(len(self.broker.log), 20)
+        self.assertLessEqual(max(map(len, self.broker.log)), 2500)
+
     def test_a_key_needs_a_partition_if_the_partitioner_is_unknown(self):
         for setting in ("partitioner.class=com.example.ByRegion", "partitioner=random", "partitioner=murmur2x"):
             for options in ([], ["--dry-run"]):

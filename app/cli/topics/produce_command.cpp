@@ -10,6 +10,7 @@
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/counted.h"
 #include "core/base/strings/parse_integer.h"
+#include "core/base/strings/text_conversion.h"
 #include "core/text/diagnostic_json.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/workbench/connecting/partitioner_setting.h"
@@ -69,12 +70,29 @@ struct ProduceArguments {
     bool isDryRun = false;
 };
 
-ProduceOptions produceOptions(const CommandContext& context, const ProduceArguments& arguments,
-                              std::optional<std::int32_t> partition) {
-    ProduceOptions options{partition};
-    if (context.clientConfig) {
-        options.partitioner = partitionerSetting(*context.clientConfig);
+Result<std::uint32_t> producerSetting(const ClientConfig& config, const char* key, std::uint32_t fallback) {
+    const std::string text = config.text(key, std::to_string(fallback));
+    if (const auto number = parseInteger<std::uint32_t>(trimmed(text))) {
+        return *number;
     }
+    return failure(MessageId::InvalidValue, {key, text, "an integer of 0 or more"});
+}
+
+Result<ProduceOptions> produceOptions(const CommandContext& context, const ProduceArguments& arguments,
+                                      std::optional<std::int32_t> partition) {
+    ProduceOptions options{partition};
+    const ClientConfig config = context.clientConfig.value_or(ClientConfig());
+    const auto maxAgeMs = producerSetting(config, "metadata.max.age.ms", options.metadataMaxAge.count());
+    const auto maxBytes = producerSetting(config, "max.request.size", options.maxRequestBytes);
+    if (!maxAgeMs) {
+        return std::unexpected(maxAgeMs.error());
+    }
+    if (!maxBytes) {
+        return std::unexpected(maxBytes.error());
+    }
+    options.metadataMaxAge = std::chrono::milliseconds(*maxAgeMs);
+    options.maxRequestBytes = *maxBytes;
+    options.partitioner = partitionerSetting(config);
     while (compressionName(options.compression) != arguments.compression) {
         options.compression = static_cast<CompressionType>(static_cast<int>(options.compression) + 1);
     }
@@ -85,20 +103,6 @@ ProduceOptions produceOptions(const CommandContext& context, const ProduceArgume
         }
     }
     return options;
-}
-
-Result<std::chrono::milliseconds> metadataMaxAge(const CommandContext& context) {
-    constexpr const char* kKey = "metadata.max.age.ms";
-    if (!context.clientConfig || context.clientConfig->find(kKey) == nullptr) {
-        return ProduceOptions().metadataMaxAge;
-    }
-    const std::string text = context.clientConfig->text(kKey);
-    bool isNumber = false;
-    const uint ms = QString::fromStdString(text).toUInt(&isNumber);
-    if (!isNumber) {
-        return failure(MessageId::InvalidValue, {kKey, text, "a number of milliseconds"});
-    }
-    return std::chrono::milliseconds(ms);
 }
 
 std::string missingPartition(const std::string& topic, std::int32_t partition, std::size_t count) {
@@ -217,7 +221,7 @@ int produceLines(const CommandContext& context, const ProduceArguments& argument
 }
 
 int produceToTopic(const CommandContext& context, const ProduceArguments& arguments, const FetchOptions& target,
-                   std::chrono::milliseconds maxAge) {
+                   ProduceOptions options) {
     const std::string nothingWritten = "wrote 0 records to " + escapedName(target.topic);
     WriteInterruption interruption(nothingWritten);
     LiveCluster cluster({100, 16 * 1024 * 1024});
@@ -230,9 +234,7 @@ int produceToTopic(const CommandContext& context, const ProduceArguments& argume
         return context.fail(kDataError, missingPartition(topic->name, partition, topic->partitions.size()));
     }
     context.payloads->useCluster(cluster.workbench(), cluster.view().snapshot.get());
-    ProduceOptions options = produceOptions(context, arguments, target.partition);
     options.versions = cluster.view().versions;
-    options.metadataMaxAge = maxAge;
     options.cancel = interruption.token();
     ProduceReport report(context, topic->name, options.acks);
     TopicProducer producer(cluster.workbench(), *topic, options,
@@ -273,9 +275,9 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
     if (context.payloads->hasLocation() && context.payloads->settings()->defaults == PayloadChoices()) {
         return context.fail(kUsageError, "--schema-registry needs --value-as or --key-as, such as --value-as latest");
     }
-    const auto maxAge = metadataMaxAge(context);
-    if (!maxAge) {
-        return context.fail(maxAge.error());
+    const auto options = produceOptions(context, arguments, target.partition);
+    if (!options) {
+        return context.fail(options.error());
     }
     const std::string change = "produce writes records to " + escapedName(target.topic);
     if (context.connection.readOnly && !arguments.isDryRun) {
@@ -284,7 +286,7 @@ int runProduce(const CommandContext& context, const ProduceArguments& arguments)
     if (!arguments.isDryRun && !mayChangeCluster(context, change)) {
         return kUsageError;
     }
-    return produceToTopic(context, arguments, target, *maxAge);
+    return produceToTopic(context, arguments, target, *options);
 }
 
 }  // namespace

@@ -10,8 +10,8 @@
 namespace brokerscope {
 namespace {
 
-// The default max.request.size of Kafka's producer, which hosted services also accept.
-constexpr std::size_t kMaxProduceRequestBytes = 1'048'576;
+// Around each batch in a request: the partition, the length and the tagged fields.
+constexpr std::size_t kPartitionEntryBytes = 10;
 constexpr std::int16_t kMessageTooLarge = 10;
 // A broker remembers five batches of a producer in each partition.
 constexpr std::size_t kMaxProducesInFlight = 5;
@@ -66,7 +66,7 @@ void ProduceSender::start() {
 void ProduceSender::add(NewRecord&& record, std::int32_t partition, std::uint64_t line) {
     auto& queue = m_partitions[partition].queue;
     if (!queue) {
-        queue.emplace(*m_identity, m_maxBatchBytes, m_workbench.settings().timeout,
+        queue.emplace(*m_identity, std::min(m_maxBatchBytes, m_options.maxRequestBytes), m_workbench.settings().timeout,
                       [this, partition] { return producerExpiration(m_partitions[partition].sentTo); });
     }
     m_bufferedBytes += queue->add(std::move(record), line);
@@ -335,7 +335,7 @@ void ProduceSender::sendTo(std::int32_t brokerId, std::vector<std::int32_t> part
         requestBytes = 0;
     };
     for (const std::int32_t index : partitions) {
-        if (!batches.empty() && requestBytes + sendableBytes(index) + BatchHeader::kSize > kMaxProduceRequestBytes) {
+        if (!batches.empty() && requestBytes + sendableBytes(index) + BatchHeader::kSize > m_options.maxRequestBytes) {
             send();
         }
         if (!broker.hasRoom()) {
@@ -354,7 +354,7 @@ void ProduceSender::sendTo(std::int32_t brokerId, std::vector<std::int32_t> part
             refuse(index, kMessageTooLarge, fmt::format("max.message.bytes is {}", m_maxBatchBytes));
             continue;
         }
-        requestBytes += bytes.size();
+        requestBytes += bytes.size() + kPartitionEntryBytes;
         batches.push_back({index, std::move(bytes)});
         partition.state = State::InFlight;
         partition.sentTo = brokerId;

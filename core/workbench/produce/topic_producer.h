@@ -18,6 +18,9 @@ struct ProduceOptions {
     std::shared_ptr<const BrokerVersions> versions = {};  // APIs that it lacks are not tried; null: all are
     // A record is partitioned with metadata of at most this age, so that added partitions are used.
     std::chrono::milliseconds metadataMaxAge = std::chrono::minutes(1);
+    // Of the batches in one request; a larger record goes alone. Event Hubs closes the connection above 1,046,528
+    // bytes.
+    std::size_t maxRequestBytes = 1'000'000;
     // No record is accepted after it. Those before get a few seconds, and are then reported as failed with Cancelled.
     CancelToken cancel = {};
     PartitionerChoice partitioner = {};  // if it is not known, a record with a key needs a partition
