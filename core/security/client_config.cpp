@@ -32,12 +32,13 @@ std::string withoutKcatEscapes(std::string_view value) {
     return out;
 }
 
-std::vector<Property> propertiesInTheirDialect(std::string_view text) {
-    std::vector<Property> asJava = parseProperties(text, PropertySyntax::Java);
+void readInItsDialect(std::string_view text, WrittenConfig& file) {
+    file.properties = parseProperties(text, PropertySyntax::Java);
+    const std::vector<Property>& asJava = file.properties;
     const bool isLibrdkafka = std::ranges::any_of(asJava, isLibrdkafkaOnlyKey, &Property::key) &&
                               std::ranges::none_of(asJava, isJavaOnlyKey, &Property::key);
     if (!isLibrdkafka) {
-        return asJava;
+        return;
     }
     // "key: value" and continued lines are no librdkafka, and read as such they would be ignored.
     std::vector<Property> asLibrdkafka = parseProperties(text, PropertySyntax::Librdkafka);
@@ -47,7 +48,10 @@ std::vector<Property> propertiesInTheirDialect(std::string_view text) {
     const auto isOddKey = [](const Property& property) {
         return property.key.find_first_of(" \t:\\") != std::string::npos;
     };
-    return std::ranges::any_of(asLibrdkafka, isOddKey) ? asJava : asLibrdkafka;
+    if (std::ranges::none_of(asLibrdkafka, isOddKey)) {
+        file.properties = std::move(asLibrdkafka);
+        file.isLibrdkafka = true;
+    }
 }
 
 bool isOfKind(std::string_view key, ConfigKeyKind kind) {
@@ -119,7 +123,9 @@ Result<ClientConfig::Entry> resolvedEntry(const ClientConfig& config, std::strin
 
 Result<ClientConfig> ClientConfig::parse(std::string_view bytes, const std::string& name, const std::string& folder) {
     return decodeConfigText(bytes, name).and_then([&](const std::string& text) {
-        return fromFile({name, folder, propertiesInTheirDialect(text), std::string(bytes)});
+        WrittenConfig file{.name = name, .folder = folder, .properties = {}, .bytes = std::string(bytes)};
+        readInItsDialect(text, file);
+        return fromFile(std::move(file));
     });
 }
 

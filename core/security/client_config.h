@@ -17,7 +17,8 @@ struct WrittenConfig {
     std::string name;
     std::string folder;
     std::vector<Property> properties;
-    std::string bytes = {};  // empty: it is an application's file, whose keys were translated
+    std::string bytes = {};     // empty: it is an application's file, whose keys were translated
+    bool isLibrdkafka = false;  // it was read in that syntax
 };
 
 // The connection keys of a Java or librdkafka client configuration, each under one canonical name

@@ -25,7 +25,7 @@ namespace {
 
 constexpr const char* kProduceFooter =
     R"(Writes one record per line of standard input. It needs confirmation on a terminal, and --yes elsewhere. The topic must
-exist. Keys are placed by --partitioner, else by the configuration's partitioner or partitioner.class, else as Java does.
+exist. Keys are placed by --partitioner, else by the configuration's partitioner or partitioner.class, else as librdkafka does if the file is read as its, else as Java does.
 If the configuration's is unknown, a record with a key needs --partitioner or a partition. Records without a key change
 partition with each batch, among those that have a leader. A line without the --key-separator has no key. A carriage
 return at the end of a line is dropped, and an empty line is a record with an empty value. A byte order mark is removed,
@@ -308,8 +308,9 @@ void addProduceCommand(CLI::App& app, CommandContext& context, CommandAction& ac
         ->type_name("CODEC")
         ->capture_default_str();
     command
-        ->add_option("--partitioner", arguments->partitioner,
-                     "Place keys as this client does, or by this hash; overrides the configuration's partitioner")
+        ->add_option(
+            "--partitioner", arguments->partitioner,
+            "Place keys as this client does, or by this hash; overrides the configuration's partitioner or client")
         ->check(CLI::IsMember({"java", "librdkafka", "sarama", "murmur2", "crc32", "fnv1a"}))
         ->type_name("NAME")
         ->default_str("java");

@@ -1,9 +1,11 @@
 #include "core/workbench/connecting/partitioner_setting.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/security/config_keys.h"
 
 #include <QByteArray>
 #include <fmt/format.h>
+#include <ranges>
 
 namespace brokerscope {
 namespace {
@@ -38,11 +40,24 @@ PartitionerChoice partitionerOfKey(const ClientConfig& config, std::string_view 
     return {std::nullopt, false, setting};
 }
 
+// The last file that shows its client decides.
+bool isConfigOfLibrdkafka(const ClientConfig& config) {
+    for (const auto& file : config.files() | std::views::reverse) {
+        if (file->isLibrdkafka || std::ranges::any_of(file->properties, isJavaOnlyKey, &Property::key)) {
+            return file->isLibrdkafka;
+        }
+    }
+    return false;
+}
+
 }  // namespace
 
 PartitionerChoice partitionerSetting(const ClientConfig& config) {
     PartitionerChoice byName = partitionerOfKey(config, "partitioner");
     PartitionerChoice byClass = partitionerOfKey(config, "partitioner.class");
+    if (byName.setting.empty() && byClass.setting.empty() && isConfigOfLibrdkafka(config)) {
+        return {.known = Partitioner::Librdkafka};
+    }
     if (byName.setting.empty()) {
         return byClass;
     }

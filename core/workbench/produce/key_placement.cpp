@@ -56,7 +56,10 @@ void KeyPlacement::addRecords(const std::deque<SharedTopicPiece>& chunks, const 
     }
 }
 
-std::optional<Partitioner> KeyPlacement::partitioner() const {
+std::optional<Partitioner> KeyPlacement::partitioner(Partitioner fallback) const {
+    if (m_fitting.at(std::to_underlying(fallback)) == m_placeCount) {
+        return fallback;
+    }
     for (std::size_t at = 0; at < kPartitioners.size(); ++at) {
         if (m_fitting.at(at) == m_placeCount) {
             return kPartitioners.at(at).partitioner;

@@ -23,8 +23,8 @@ public:
     void addRecords(const std::deque<SharedTopicPiece>& chunks, const Limits& limits, const CancelToken& cancel);
 
     bool hasSplitKeys() const { return m_splitKeys > 0; }
-    // The first that fits all keys, which is Java's while there are none. Nothing: none does.
-    std::optional<Partitioner> partitioner() const;
+    // The first that fits all keys, or `fallback` while there are none. Nothing: none fits.
+    std::optional<Partitioner> partitioner(Partitioner fallback = Partitioner::Java) const;
     std::string text() const;  // sentences; empty: there is nothing to say
 
 private:

@@ -59,13 +59,16 @@ void KeyPlacementLabel::refresh() {
         });
 }
 
-std::optional<Partitioner> KeyPlacementLabel::partitioner() const {
-    if (!m_text.isEmpty() || m_partitions <= 1) {
+std::optional<Partitioner> KeyPlacementLabel::partitioner(Partitioner fallback) const {
+    if (m_partitions <= 1) {
+        return fallback;
+    }
+    if (!m_text.isEmpty() && m_partitioner.value_or(fallback) == fallback) {
         return m_partitioner;
     }
     KeyPlacement placement(m_partitions);
     placement.addRecords(m_model.pieces(), m_model.context().limits, {});
-    return placement.partitioner();
+    return placement.partitioner(fallback);
 }
 
 void KeyPlacementLabel::showText() {

@@ -19,7 +19,7 @@ public:
     void begin(int partitions);  // of the topic that is read next; 0: not known
     void refreshSoon();
     // As KeyPlacement::partitioner(). It checks the keys at once if there is no result yet.
-    std::optional<Partitioner> partitioner() const;
+    std::optional<Partitioner> partitioner(Partitioner fallback) const;
 
 protected:
     void changeEvent(QEvent* event) override;

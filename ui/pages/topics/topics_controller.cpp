@@ -86,7 +86,7 @@ bool TopicsController::canResend() const {
 
 void TopicsController::produce() {
     if (canProduce()) {
-        context().produce(m_page->picker().chosen()->name, -1, nullptr, m_page->rows().keys().partitioner());
+        context().produce(m_page->picker().chosen()->name, -1, nullptr, partitionerOfKeys());
     } else {
         context().status.setActivity(tr("Select a topic of a connected cluster that is not internal."));
     }
@@ -109,8 +109,7 @@ void TopicsController::resend() {
     }
     TopicRecordCursor cursor(context().reading.limits());
     if (const RecordView* record = cursor.record(*place.piece, *place.row)) {
-        context().produce(m_page->picker().chosen()->name, place.batch().partition, record,
-                          m_page->rows().keys().partitioner());
+        context().produce(m_page->picker().chosen()->name, place.batch().partition, record, partitionerOfKeys());
     } else {
         m_page->messages().showMessage(StatusKind::Warning, tr("The record is no longer readable."));
     }
@@ -243,6 +242,11 @@ void TopicsController::beforeFind() {
     if (m_page->detail().view() != TopicRecordPanel::View::Batch) {
         m_page->detail().setView(TopicRecordPanel::View::Fields);
     }
+}
+
+std::optional<Partitioner> TopicsController::partitionerOfKeys() const {
+    const PartitionerChoice configured = context().workbench.settings().partitioner;
+    return m_page->rows().keys().partitioner(configured.known.value_or(Partitioner::Java));
 }
 
 }  // namespace brokerscope

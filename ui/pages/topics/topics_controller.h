@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/records/writing/partitioner.h"
 #include "ui/pages/topics/topics_page.h"
 #include "ui/workspace/page_controller.h"
 
@@ -24,6 +25,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    std::optional<Partitioner> partitionerOfKeys() const;
     Location selectedRecord() const;
     void askForFormats();
     void setUpProducing();
