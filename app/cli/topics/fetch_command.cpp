@@ -93,6 +93,9 @@ Result<FetchOptions> readFetchOptions(const FetchCommandOptions& options) {
     if (options.isLatest && options.follow) {
         return failure(MessageId::Other, {"--latest cannot be used with --follow: it needs the end of the records"});
     }
+    if (options.isLatest && fetch.from == FetchFrom::End) {
+        return failure(MessageId::Other, {"--latest cannot be used with --from end: no record would be read"});
+    }
     fetch.follow = options.follow;
     return fetch;
 }
@@ -120,7 +123,7 @@ Result<std::optional<IsolationLevel>> requestedIsolation(const CommandContext& c
     return isolationSetting(*context.clientConfig).transform([](IsolationLevel level) { return std::optional(level); });
 }
 
-void reportOmitted(const CommandContext& context, const TopicSource& source) {
+int reportOmitted(const CommandContext& context, const TopicSource& source) {
     TopicReadingStatus status;
     source.tell(status);
     if (const std::string omitted = status.latest ? omittedRecordsText(*status.latest) : "";
@@ -130,6 +133,10 @@ void reportOmitted(const CommandContext& context, const TopicSource& source) {
     for (const std::string& caveat : status.caveats) {
         context.fail(kDone, "warning: " + caveat);
     }
+    if (status.latest && status.latest->isCompacted) {
+        return kDataError;
+    }
+    return kDone;
 }
 
 int printTopic(const CommandContext& context, LiveCluster& cluster, const FetchOptions& fetch, TopicSource& source,
@@ -155,8 +162,8 @@ int printTopic(const CommandContext& context, LiveCluster& cluster, const FetchO
     };
     const int readStatus = readChunks(context, cluster, fetch, source, take, [&printer] { printer.flush(); });
     printer.finish();
-    reportOmitted(context, source);
-    return std::max({readStatus, status, printer.status()});
+    const int omittedStatus = reportOmitted(context, source);
+    return std::max({readStatus, status, omittedStatus, printer.status()});
 }
 
 int runFetch(const CommandContext& context, const FetchCommandOptions& options) {

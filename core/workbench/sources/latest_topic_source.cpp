@@ -25,7 +25,7 @@ std::optional<FetchProblem> LatestTopicSource::read(const TopicSink& sink) {
         m_refusal = failure(MessageId::LimitExceeded, {"state", what, std::to_string(m_shared.maxBytes)}).error();
         return FetchProblem{*m_refusal};
     }
-    counts.isIncomplete = isStopped || (problem && !partitions.empty()) || hasMissedRecords();
+    counts.isIncomplete = isStopped || (problem && !partitions.empty()) || hasMissedRecords() || counts.isCompacted;
     for (auto& [partition, records] : partitions) {
         TopicChunk chunk;
         chunk.topic = m_topic;
@@ -48,11 +48,35 @@ std::optional<FetchProblem> LatestTopicSource::collect(Partitions& partitions, c
         m_topic = chunk.topic;
         if (chunk.place.checkpoint < 0) {
             partitions.try_emplace(chunk.partition, m_shared).first->second.add(chunk);
+            noteCompaction(chunk);
         }
         chunk.records = {};
         return goOn(sink.take(chunk));
     };
     return m_source->read({take, [&] { return goOn(sink.idle()); }});
+}
+
+// Compaction keeps the latest record of each key in the whole log, so its gaps matter only before an earlier end.
+void LatestTopicSource::noteCompaction(const TopicChunk& chunk) {
+    const std::int64_t logStart = chunk.segment != nullptr ? chunk.segment->offset : chunk.logStartOffset;
+    Offsets& offsets = m_offsets.try_emplace(chunk.partition, std::max(chunk.firstOffset, logStart)).first->second;
+    BatchIterator entries(chunk.records);
+    for (BatchEntry entry; entries.next(entry) && offsets.next < chunk.endOffset;) {
+        if (entry.kind == EntryKind::Message) {
+            // A compressed message set has only its last offset, so a gap before it cannot be seen.
+            offsets.next = entry.offset + 1;
+        } else if (entry.kind == EntryKind::Batch) {
+            const BatchHeader header = BatchHeader::read(entry.bytes);
+            const bool lacksRecords = !header.isControl() && header.recordsCount <= header.lastOffsetDelta;
+            offsets.hasGap = offsets.hasGap || header.baseOffset > offsets.next || lacksRecords;
+            offsets.next = header.nextOffset();
+        }
+    }
+    const bool endsBeforeTheLog =
+        chunk.reachesEnd && (chunk.highWatermark < 0 || chunk.endOffset < chunk.highWatermark);
+    if (offsets.hasGap && endsBeforeTheLog) {
+        m_shared.counts.isCompacted = true;
+    }
 }
 
 bool LatestTopicSource::hasMissedRecords() const {
@@ -71,7 +95,11 @@ void LatestTopicSource::tell(TopicReadingStatus& status) const {
     if (m_refusal) {
         status.problem = m_refusal;
     }
-    if (m_shared.counts.isIncomplete) {
+    if (m_shared.counts.isCompacted) {
+        status.caveats.emplace_back(
+            "The result may be incomplete: offsets before the end are missing, as after compaction. A key that was "
+            "written again later may be absent, or have an older value");
+    } else if (m_shared.counts.isIncomplete) {
         status.caveats.emplace_back(
             "The reading is incomplete: these are the latest records only of what was read, and a key may have a "
             "later record or a tombstone");

@@ -30,11 +30,18 @@ private:
     using Partitions = std::map<std::int32_t, LatestRecords>;
 
     std::optional<FetchProblem> collect(Partitions& partitions, const TopicSink& sink);
+    void noteCompaction(const TopicChunk& chunk);
     bool hasMissedRecords() const;
+
+    struct Offsets {
+        std::int64_t next = 0;
+        bool hasGap = false;
+    };
 
     std::unique_ptr<TopicSource> m_source;
     LatestRecords::Shared m_shared;
     std::string m_topic;
+    std::map<std::int32_t, Offsets> m_offsets;  // by partition
     std::atomic<Phase> m_phase = Phase::Collecting;
     CancelToken m_cancel;
     std::optional<Error> m_refusal;

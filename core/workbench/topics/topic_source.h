@@ -42,6 +42,7 @@ struct LatestCounts {
     std::uint64_t aborted = 0;
     std::uint64_t pending = 0;  // their transaction's marker was not read
     std::uint64_t damagedBatches = 0;
+    bool isCompacted = false;   // records before the end are gone, and later ones may have replaced them
     bool isIncomplete = false;  // it was stopped, or records of the range could not be read
 
     std::uint64_t records() const { return latest + superseded + tombstones + withoutKey + aborted + pending; }

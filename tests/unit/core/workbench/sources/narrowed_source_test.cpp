@@ -132,6 +132,23 @@ TEST_F(NarrowedSourceTest, KeysCountPerPartitionAndATombstoneRemovesItsKey) {
     EXPECT_THAT(found.status.caveats, IsEmpty());
 }
 
+TEST_F(NarrowedSourceTest, CompactionMattersOnlyBeforeAnEnd) {
+    const auto isCompacted = [this](ReadingEnd until) {
+        stream = std::make_shared<FetchStream>();
+        appendBytes(sealed(batchOfRecords({plainRecord("a", "1")}, 1000), 0));
+        appendBytes(sealed(batchOfRecords({plainRecord("b", "2")}, 3000), 2));  // it replaced offset 1
+        appendBytes(sealed(batchOfRecords({plainRecord("c", "1")}, 4000), 3));
+        const TopicReadingStatus status = read(until, true).status;
+        EXPECT_EQ(status.caveats.size(), status.latest.value().isCompacted ? 1U : 0U);
+        return status.latest.value().isCompacted;
+    };
+    EXPECT_FALSE(isCompacted({}));
+    EXPECT_FALSE(isCompacted(endAtOffset(1)));
+    EXPECT_TRUE(isCompacted(endAtOffset(2)));
+    EXPECT_TRUE(isCompacted(endAtTime(2000)));
+    EXPECT_FALSE(isCompacted(endAtTime(5000))) << "the end is that of the log";
+}
+
 TEST_F(NarrowedSourceTest, ARecordWithoutAKeyIsOnlyCounted) {
     ByteBuffer bytes = batchOfRecords({plainRecord("", "v")}).at(0);
     bytes[BatchHeader::kSize + 4] = 1;  // after the length, attributes and two deltas: a key length of -1
