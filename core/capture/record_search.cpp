@@ -122,7 +122,7 @@ private:
             if (m_passes(CarriedRecordFields(m_reader.record(), m_payloads, m_lacksSchema))) {
                 return number;
             }
-            if (isSessionKey(m_reader.record())) {
+            if (isConnectSecret(m_reader.record())) {
                 note(SearchGap::Secret);
             }
         }

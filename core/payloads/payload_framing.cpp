@@ -147,10 +147,16 @@ std::string mirrorMakerDefinition(std::string_view topic, const RecordView& reco
     return type != nullptr ? std::string(type) + (side == RecordSide::Key ? "Key" : "Value") : std::string();
 }
 
-bool mayHoldSessionKey(ByteView records) {
+bool hasConnectSettings(std::string_view text) {
+    const std::string_view settings = text.substr(std::min(text.find(R"({"properties":{)"), text.size()));
+    return settings.contains(R"("connector.class":)") || settings.contains(R"("task.class":)");
+}
+
+bool mayHoldConnectSecret(ByteView records) {
     // The key after its length.
     const std::size_t at = asText(records).find("\x16session-key");
-    return at != std::string_view::npos && asText(records).find("\"algorithm\"", at) != std::string_view::npos;
+    const bool hasSessionKey = at != std::string_view::npos && asText(records).substr(at).contains("\"algorithm\"");
+    return hasSessionKey || hasConnectSettings(asText(records));
 }
 
 RecordView withMaskedValue(RecordView record) {

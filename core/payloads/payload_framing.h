@@ -48,14 +48,20 @@ Result<ByteBuffer> inflatePayload(ByteView compressed, const Limits& limits);
 // MirrorMaker's definition for the record, if its topic's name suggests one or it looks like a heartbeat; else empty.
 std::string mirrorMakerDefinition(std::string_view topic, const RecordView& record, RecordSide side);
 
-// Kafka Connect signs its workers' requests with the value of this record of its config topic.
-inline constexpr std::string_view kSessionKeyName = "session-key";
-inline bool isSessionKey(const RecordView& record) {
-    return asText(record.key.bytes) == kSessionKeyName &&
-           asText(record.value.bytes).find("\"algorithm\"") != std::string_view::npos;
+// Whether `text` has the settings of a Kafka Connect connector or task, as its config topic stores them.
+bool hasConnectSettings(std::string_view text);
+// Whether the value is a secret of that topic: the key with which workers sign their requests, or such settings, which
+// hold passwords.
+inline bool isConnectSecret(const RecordView& record) {
+    const std::string_view key = asText(record.key.bytes);
+    const std::string_view value = asText(record.value.bytes);
+    if (key == "session-key") {
+        return value.contains("\"algorithm\"");
+    }
+    return (key.starts_with("connector-") || key.starts_with("task-")) && hasConnectSettings(value);
 }
 RecordView withMaskedValue(RecordView record);
-// Whether uncompressed records may include that one.
-bool mayHoldSessionKey(ByteView records);
+// Whether uncompressed records may include such a one.
+bool mayHoldConnectSecret(ByteView records);
 
 }  // namespace brokerscope

@@ -55,7 +55,7 @@ bool RecordContent::visitKey(const FieldVisitor& visit) const {
 }
 
 bool RecordContent::visitValue(const FieldVisitor& visit) const {
-    return m_record != nullptr && !isSessionKey(*m_record) && visitSide(false, visit);
+    return m_record != nullptr && !isConnectSecret(*m_record) && visitSide(false, visit);
 }
 
 bool RecordContent::visitHeaders(const FieldVisitor& visit) const {
@@ -107,7 +107,7 @@ bool RecordContent::visitSide(bool isKey, const FieldVisitor& visit) const {
 
 std::optional<bool> RecordContent::visitPayload(bool isKey, std::span<const PathStep> steps,
                                                 const FieldVisitor& visit) const {
-    if (m_record == nullptr || m_payloads == nullptr || isSessionKey(*m_record)) {
+    if (m_record == nullptr || m_payloads == nullptr || isConnectSecret(*m_record)) {
         return std::nullopt;
     }
     bool hasEnough = false;

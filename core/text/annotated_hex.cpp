@@ -79,7 +79,7 @@ public:
     void message(const NodeRef& root, const NestedView& nested) {
         // A batch that is decoded by itself has no records field around it.
         m_records.holdsSecret = m_recordOptions != nullptr && root.isValid() && isOfRecordFormat(root) &&
-                                mayHoldSessionKey(*root.tree().bytes);
+                                mayHoldConnectSecret(*root.tree().bytes);
         tree(root, nested);
         if (root.isValid()) {
             for (const NodeDiagnostic& entry : root.tree().diagnostics) {
@@ -137,7 +137,7 @@ private:
             return false;
         }
         const RecordSecrets* secrets = m_recordOptions->secrets;
-        m_records.holdsSecret = secrets != nullptr ? secrets->areIn(node) : mayHoldSessionKey(node.content());
+        m_records.holdsSecret = secrets != nullptr ? secrets->areIn(node) : mayHoldConnectSecret(node.content());
         tree(NodeRef::root(openRecordSet(node.tree().bytes, contentSpan(node), m_recordOptions->limits)), {});
         m_records = {};
         return true;
@@ -157,7 +157,7 @@ private:
         }
         const RecordsScope outer = m_records;
         if (opened.isNewBuffer) {
-            m_records.holdsSecret = outer.holdsSecret || mayHoldSessionKey(*opened.tree->bytes);
+            m_records.holdsSecret = outer.holdsSecret || mayHoldConnectSecret(*opened.tree->bytes);
             annotation(content);
             m_records.isDecompressed = true;
         }

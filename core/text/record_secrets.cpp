@@ -13,7 +13,7 @@ RecordSecrets::RecordSecrets(const SchemaRegistry& registry, const SchemaChoice&
     : m_registry(registry), m_limits(limits), m_topics(registry, choice) {}
 
 bool RecordSecrets::areIn(const NodeRef& records) const {
-    return !batchesWithSecrets(m_registry, m_topics, records, CompressedSearch::SingleRecords, m_limits).empty();
+    return !batchesWithSecrets(m_registry, m_topics, records, CompressedSearch::All, m_limits).empty();
 }
 
 std::optional<std::string> RecordSecrets::inPlace(const NodeRef& bytes) const {

@@ -37,6 +37,22 @@ class MaskedRecords(unittest.TestCase):
         self.assertEqual("c2VjcmV0" in shown.stdout, "--unmask" in options, shown)
         return recording
 
+    def test_the_settings_of_connectors_and_tasks(self):
+        for kind in (b"connector", b"task"):
+            batch = logs.batch(1, kind + b"-a", b'{"properties":{"database.password":"c2VjcmV0","%s.class":"X"}}' % kind)
+            self.assertNotIn(b"c2VjcmV0", self.record(batch).read_bytes())
+            self.assertNotIn(compressed(1, batch)[-20:], self.record(compressed(1, batch)).read_bytes())
+            self.assertIn(b"c2VjcmV0", self.record(batch, "--unmask").read_bytes())
+            several = self.record(compressed(1, logs.batch(1), batch), "--unmask")
+            self.assertIn('"records":"***"', bscope("capture", several, "--json", "--filter", "api:Fetch").stdout)
+
+    def test_the_hex_of_an_identified_login(self):
+        body = '{"authBytes":"AGFsaWNlAGh1bnRlcjI="}'  # alice, hunter2
+        frame = bscope("encode", "SaslAuthenticate", "--version", "2", "--frame", "--body", body).stdout.strip()
+        for digits in (frame, frame[8:], frame * 2, b"\0\0\0\x0e\0alice\0hunter2".hex()):
+            self.assertNotIn(b"hunter2".hex(), bscope("decode", digits, "--json").stdout)
+            self.assertEqual(json.loads(bscope("decode", digits, "--json", "--unmask").stdout)["hex"], digits)
+
     def test_the_session_key_of_connect(self):
         plain = logs.batch(1, b"session-key", SECRET)
         legacy = logs.message_v0(1, b"session-key", SECRET)

@@ -1,5 +1,6 @@
 #include "app/cli/messages/identification_output.h"
 #include "core/text/hint_text.h"
+#include "core/value/overlay_values.h"
 
 #include "app/cli/output/tree_output.h"
 #include "core/base/hex.h"
@@ -12,6 +13,7 @@
 #include "core/value/json_writer.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope {
 namespace {
@@ -43,12 +45,29 @@ void appendCandidate(std::string& out, const CommandContext& context, const Iden
     }
 }
 
+// With the secrets of the leading candidates masked.
+ByteBuffer shownBytes(const CommandContext& context, const Identification& found) {
+    ByteBuffer bytes = found.reading().bytes;
+    if (context.global.unmask) {
+        return bytes;
+    }
+    for (const Candidate& candidate : found.candidates | std::views::take(found.frames)) {
+        const std::size_t end = std::min<std::size_t>(candidate.span.end(), bytes.size());
+        // A tree may have more or fewer bytes than were given, so its secrets are found by their content.
+        for (const ByteSpan& span : hiddenSpans(NodeRef::root(candidate.tree))) {
+            const ByteView secret = ByteView(*candidate.tree->bytes).subspan(span.offset, span.length);
+            std::ranges::fill(std::ranges::find_end(std::span(bytes).first(end), secret), '*');
+        }
+    }
+    return bytes;
+}
+
 std::string identificationJson(const CommandContext& context, const Identification& found) {
     std::string out;
     {
         JsonObject object(out);
         object.add("notation", notationName(found.reading().notation));
-        object.add("hex", toHex(found.reading().bytes));
+        object.add("hex", toHex(shownBytes(context, found)));
         object.add("truncated", found.reading().truncated);
         object.addKey("candidates");
         {

@@ -31,7 +31,7 @@ public:
                          const RecordView& record);
 
 private:
-    bool isMasked(const RecordView& record) const { return isSessionKey(record) && !m_context.global.unmask; }
+    bool isMasked(const RecordView& record) const { return isConnectSecret(record) && !m_context.global.unmask; }
     bool noteProblems();
     void noteMissingSchema(const Diagnostic& problem);
 

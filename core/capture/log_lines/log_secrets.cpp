@@ -12,11 +12,11 @@ namespace {
 
 // The ends of key names.
 constexpr auto kSecretKeyEnds = std::to_array<std::string_view>(
-    {"password",    "passwd",        "passphrase",   "pwd",        "secret",     "token",
-     "credentials", "authorization", "user.info",    "user_info",  "apikey",     "api_key",
-     "api-key",     "api.key",       "accesskey",    "access_key", "access.key", "secretkey",
-     "secret_key",  "secret.key",    "keystore.key", "key.pem",    "authbytes",  "auth_bytes",
-     "hmac",        "_pass",         ".pass",        "-pass",      "privatekey", "private_key"});
+    {"password",      "passwd",      "passphrase", "pwd",       "secret",     "token",      "credentials",
+     "authorization", "user.info",   "user_info",  "apikey",    "api_key",    "api-key",    "api.key",
+     "accesskey",     "access_key",  "access.key", "secretkey", "secret_key", "secret.key", "keystore.key",
+     "key.pem",       "authbytes",   "auth_bytes", "hmac",      "_pass",      ".pass",      "-pass",
+     "privatekey",    "private_key", "accountkey"});
 constexpr std::string_view kBareSecretEnds = " \t\r\n\"";
 constexpr std::size_t kMaxUserInfoBytes = 1024;
 constexpr std::size_t kMaxSettingBytes = 64;
@@ -69,7 +69,9 @@ SecretSpan secretAt(std::string_view text, std::size_t at) {
         // PLAIN's JAAS entry has user_NAME="PASSWORD".
         const std::string_view tail = key.substr(key.size() - std::min(key.size(), kMaxSettingBytes));
         const std::string_view word = tail.substr(tail.find_last_of(" \t\"'") + 1);
-        const bool isSecret = word == "pass" || (word.starts_with("user_") && rest.starts_with('=')) ||
+        // The signature of an Azure shared access token.
+        const bool isSignature = word == "sig" || word.ends_with("&sig") || word.ends_with("?sig");
+        const bool isSecret = word == "pass" || isSignature || (word.starts_with("user_") && rest.starts_with('=')) ||
                               std::ranges::any_of(kSecretKeyEnds, [key, setting](auto end) {
                                   return key.ends_with(end) || setting.find(end) != std::string_view::npos;
                               });

@@ -155,7 +155,7 @@ Document::Holding Document::holdingOf(const DocumentPart& part, const NodeRef& n
             return part.topic != nullptr ? Holding::KeyOrValue : Holding::Nothing;
         }
         const RecordView record = recordViewOf(parent);
-        const bool isHeld = !isSessionKey(record) &&
+        const bool isHeld = !isConnectSecret(record) &&
                             mayHoldPayload(*m_context.payloads, topicAround(part, m_context), record, sideOf(node));
         return isHeld ? Holding::Payload : Holding::Nothing;
     }

@@ -27,8 +27,8 @@ bool hasSecretField(const TopicRecordReader& topics, const InternalTopicFacts& t
     return std::ranges::count(reader.takeRemarks(), Severity::Error, &Diagnostic::severity) > 0;
 }
 
-bool hasSessionKeyRecord(RecordReader& reader, const BatchEntry& entry, CompressedSearch search) {
-    if (mayHoldSessionKey(entry.bytes)) {
+bool hasConnectSecretRecord(RecordReader& reader, const BatchEntry& entry, CompressedSearch search) {
+    if (mayHoldConnectSecret(entry.bytes)) {
         return true;
     }
     if (entry.kind == EntryKind::Batch) {
@@ -39,7 +39,7 @@ bool hasSessionKeyRecord(RecordReader& reader, const BatchEntry& entry, Compress
         }
     }
     for (const bool isOpen = reader.open(entry); isOpen && reader.next();) {
-        if (isSessionKey(reader.record())) {
+        if (isConnectSecret(reader.record())) {
             return true;
         }
     }
@@ -83,7 +83,7 @@ std::vector<BatchEntry> batchesWithSecrets(const SchemaRegistry& registry, const
             continue;
         }
         if (hasSecretFields ? hasSecretField(topics, *topic, reader, entry, limits)
-                            : hasSessionKeyRecord(reader, entry, search)) {
+                            : hasConnectSecretRecord(reader, entry, search)) {
             found.push_back(entry);
         }
     }

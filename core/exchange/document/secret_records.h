@@ -16,8 +16,8 @@ namespace brokerscope {
 std::vector<ByteSpan> secretSpans(const TopicRecordPart& part, const NullableBytes& content, bool isHidden,
                                   const Limits& limits);
 
-// Which compressed batches are searched for a session key, which may be in a topic of any name. Connect writes it in a
-// batch of its own; only a copy of the topic has it among other records.
+// Which compressed batches are searched for Connect's secrets, which may be in a topic of any name. SingleRecords is
+// for a caller that decompresses the others itself, and tests each of their records.
 enum class CompressedSearch : std::uint8_t { SingleRecords, All };
 
 // The batches of a records field that hold a secret. In a topic that may hold some, so do those that cannot be read.

@@ -166,7 +166,7 @@ std::string previewedRecords(ByteView records) {
                 return fmt::format("{}; …", fmt::join(texts, "; "));
             }
             const RecordView record =
-                isSessionKey(reader.record()) ? withMaskedValue(reader.record()) : reader.record();
+                isConnectSecret(reader.record()) ? withMaskedValue(reader.record()) : reader.record();
             const std::string key = record.key.isNull ? std::string() : "key " + previewedContent(record.key) + ", ";
             texts.push_back(key + "value " + previewedContent(record.value));
         }

@@ -100,7 +100,7 @@ private:
             return false;
         }
         const bool isValue = node.field() != nullptr && node.field()->spec->jsonName == "value";
-        if (isValue && node.kind() == NodeKind::Bytes && isSessionKey(recordViewOf(node.parent()))) {
+        if (isValue && node.kind() == NodeKind::Bytes && isConnectSecret(recordViewOf(node.parent()))) {
             return true;
         }
         if (m_secrets == nullptr) {

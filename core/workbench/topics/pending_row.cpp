@@ -108,7 +108,7 @@ bool PendingRow::isBatchFaulty() {
 
 bool PendingRow::isPlain() const {
     return !m_decoder.mayDecode(*m_record, RecordSide::Key) && !m_decoder.mayDecode(*m_record, RecordSide::Value) &&
-           !isSessionKey(*m_record);
+           !isConnectSecret(*m_record);
 }
 
 bool PendingRow::mayAddWord(RecordSide side, std::string_view word) const {
@@ -162,7 +162,8 @@ void PendingRow::describeValue() {
     if (m_topic != nullptr) {
         m_row.says = internalValueText();
     } else {
-        m_row.says = previewText(isSessionKey(*m_record) ? withMaskedValue(*m_record) : *m_record, RecordSide::Value);
+        m_row.says =
+            previewText(isConnectSecret(*m_record) ? withMaskedValue(*m_record) : *m_record, RecordSide::Value);
     }
 }
 

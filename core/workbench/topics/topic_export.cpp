@@ -78,7 +78,7 @@ public:
             return false;
         }
         const bool isCsv = m_what.form == TopicExportForm::Csv;
-        isCsv ? writeCsv(piece, row, isSessionKey(*view) ? withMaskedValue(*view) : *view)
+        isCsv ? writeCsv(piece, row, isConnectSecret(*view) ? withMaskedValue(*view) : *view)
               : writeJson(piece, row, *view);
         return true;
     }
@@ -99,7 +99,7 @@ private:
             appendJsonString(m_out, m_what.context.topic);
             m_out += fmt::format(",\"partition\":{}", batch.partition);
             const std::size_t brace = m_out.size();
-            const bool isMasked = isSessionKey(view);
+            const bool isMasked = isConnectSecret(view);
             appendRecordJson(m_out, isMasked ? withMaskedValue(view) : view, {}, isMasked);
             if (!isMasked && m_payloads.decode(view)) {
                 m_payloads.extendObject(m_out);

@@ -32,7 +32,7 @@ std::optional<ByteSpan> hexSpan(const OpenDocument& document, const NodeRef& nod
 }
 
 QString copiedPayload(const RecordView& record, bool isKey, const RecordsOrigin& origin, const Limits& limits) {
-    const RecordView shown = origin.masksSecrets && isSessionKey(record) ? withMaskedValue(record) : record;
+    const RecordView shown = origin.masksSecrets && isConnectSecret(record) ? withMaskedValue(record) : record;
     Payload payload;
     PayloadDecoder(origin.payloads, origin.name, limits, withoutLookups())
         .decode(shown, isKey ? RecordSide::Key : RecordSide::Value, payload, false);

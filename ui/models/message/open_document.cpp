@@ -12,19 +12,19 @@
 namespace brokerscope {
 namespace {
 
-std::optional<MaskedRecord> maskSessionKey(const RecordView& record) {
+std::optional<MaskedRecord> maskConnectSecret(const RecordView& record) {
     std::optional<MaskedRecord> masked;
-    if (isSessionKey(record)) {
+    if (isConnectSecret(record)) {
         masked.emplace().view = withMaskedValue(record);
     }
     return masked;
 }
 
 // Records that have it are hidden until they are opened.
-bool showsSessionKey(const NodeRef& node, bool isOpened) {
-    return node.kind() == NodeKind::Records ? !isOpened && mayHoldSessionKey(node.content())
+bool showsConnectSecret(const NodeRef& node, bool isOpened) {
+    return node.kind() == NodeKind::Records ? !isOpened && mayHoldConnectSecret(node.content())
                                             : node.field() != nullptr && node.field()->spec->jsonName == "value" &&
-                                                  isSessionKey(recordViewOf(node.parent()));
+                                                  isConnectSecret(recordViewOf(node.parent()));
 }
 
 NodeRef rootOf(NodeRef node) {
@@ -68,7 +68,7 @@ std::shared_ptr<OpenDocument> OpenDocument::scratchCopy(const CancelToken& looku
     copy->m_parts = m_parts;
     copy->m_partOfTree = m_partOfTree;
     copy->m_opened = m_opened;
-    copy->m_hasSessionKey = m_hasSessionKey;
+    copy->m_hasConnectSecret = m_hasConnectSecret;
     copy->m_alsoHidden = m_alsoHidden;
     copy->m_showsSecrets = m_showsSecrets;
     copy->m_isScratch = true;
@@ -221,9 +221,9 @@ DocumentSecrets& OpenDocument::secrets() const {
     return *m_secrets;
 }
 
-bool OpenDocument::hasSessionKey(const DocumentPart& part) const {
-    const auto [known, isNew] = m_hasSessionKey.try_emplace(part.buffer);
-    known->second = isNew ? part.tree->bytes != nullptr && mayHoldSessionKey(*part.tree->bytes) : known->second;
+bool OpenDocument::hasConnectSecret(const DocumentPart& part) const {
+    const auto [known, isNew] = m_hasConnectSecret.try_emplace(part.buffer);
+    known->second = isNew ? part.tree->bytes != nullptr && mayHoldConnectSecret(*part.tree->bytes) : known->second;
     return known->second;
 }
 
@@ -231,7 +231,7 @@ bool OpenDocument::mayHide(const DocumentPart& part) const {
     if (m_showsSecrets || part.tree == nullptr) {
         return false;
     }
-    return !m_alsoHidden.empty() || hasSessionKey(part) ||
+    return !m_alsoHidden.empty() || hasConnectSecret(part) ||
            (part.kind == PartKind::Message && mayHoldRecords(*part.tree)) || secrets().mayHide(part);
 }
 
@@ -247,7 +247,7 @@ bool OpenDocument::hides(const NodeRef& node) const {
         return true;
     }
     const bool isClosed = node.kind() == NodeKind::Bytes || node.kind() == NodeKind::Records;
-    if (isClosed && hasSessionKey(*part) && showsSessionKey(node, openedAt(node) != nullptr)) {
+    if (isClosed && hasConnectSecret(*part) && showsConnectSecret(node, openedAt(node) != nullptr)) {
         return true;
     }
     return secrets().hides(*part, node, isClosed ? openedAt(node) : nullptr,
@@ -283,7 +283,7 @@ std::string OpenDocument::recordsName(const NodeRef& set) const {
 MaskRecord OpenDocument::recordMask(const NodeRef& set) const {
     const InternalTopicFacts* topic = m_showsSecrets ? nullptr : recordsOrigin(set).topic;
     if (!secrets().mayHold(topic)) {
-        return m_showsSecrets ? MaskRecord() : maskSessionKey;
+        return m_showsSecrets ? MaskRecord() : maskConnectSecret;
     }
     return [secrets = std::shared_ptr<const DocumentSecrets>(m_shared->makeSecrets()),
             topic](const RecordView& record) { return secrets->masked(*topic, record); };

@@ -97,7 +97,7 @@ private:
     Place placeOf(const NodeRef& node) const;
     void take(const NodeRef& node, const DocumentPart* part);
     DocumentSecrets& secrets() const;
-    bool hasSessionKey(const DocumentPart& part) const;  // Kafka Connect's, in its buffer
+    bool hasConnectSecret(const DocumentPart& part) const;  // Kafka Connect's, in its buffer
 
     std::shared_ptr<Shared> m_shared;
     std::vector<const DocumentPart*> m_parts;
@@ -105,7 +105,7 @@ private:
     std::map<Place, const DocumentPart*> m_opened;  // null: nothing lies there
     std::set<Place> m_underWay;
     mutable std::unique_ptr<DocumentSecrets> m_secrets;  // made when first asked for
-    mutable std::map<BufferId, bool> m_hasSessionKey;
+    mutable std::map<BufferId, bool> m_hasConnectSecret;
     std::vector<NodeRef> m_errors;
     std::vector<ByteSpan> m_alsoHidden;
     bool m_showsSecrets = false;

@@ -204,8 +204,8 @@ TopicRecordReading readTopicRecord(const TopicRowsModel::Place& place, const Top
     reading.batch = openRecordSet(shared, {BufferId::Main, 0, shared->size()}, context.limits);
     TopicRecordCursor cursor(context.limits);
     if (const RecordView* record = cursor.record(*place.piece, *place.row)) {
-        writeTexts(reading, place, context, isSessionKey(*record) ? withMaskedValue(*record) : *record, cursor.bytes(),
-                   cancel);
+        writeTexts(reading, place, context, isConnectSecret(*record) ? withMaskedValue(*record) : *record,
+                   cursor.bytes(), cancel);
     } else {
         reading.failure = RecordWords::tr("The record is no longer readable: its batch is corrupt or missing.");
     }

@@ -54,9 +54,9 @@ void ProduceLauncher::open(const QString& topic, int partition, const RecordView
                                           : tr("The cluster reports no partitions of this topic."));
         return;
     }
-    if (original != nullptr && (original->isBroken || original->large != nullptr || isSessionKey(*original))) {
-        refuse(isSessionKey(*original) ? tr("This record holds a secret and cannot be resent.")
-                                       : tr("This record was not read completely and cannot be resent."));
+    if (original != nullptr && (original->isBroken || original->large != nullptr || isConnectSecret(*original))) {
+        refuse(isConnectSecret(*original) ? tr("This record holds a secret and cannot be resent.")
+                                          : tr("This record was not read completely and cannot be resent."));
         return;
     }
     const NewRecord record = original != nullptr ? recordToResend(*original) : NewRecord();

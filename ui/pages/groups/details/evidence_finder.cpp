@@ -46,7 +46,7 @@ RecordPreview previewInBatch(ByteView bytes, const TopicRecordPlace& place, cons
         reader.open(entry);
         while (reader.next() && !reader.record().isBroken) {
             if (const RecordView& record = reader.record(); record.offset == place.offset) {
-                const RecordView shown = isSessionKey(record) ? withMaskedValue(record) : record;
+                const RecordView shown = isConnectSecret(record) ? withMaskedValue(record) : record;
                 PayloadDecoder decoder(context.payloads(), place.topic, context.limits(), cancel);
                 return {place, record.timestamp, previewText(decoder, shown, RecordSide::Key),
                         previewText(decoder, shown, RecordSide::Value)};

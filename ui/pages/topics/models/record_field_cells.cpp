@@ -80,7 +80,7 @@ QStringList RecordFieldCells::read(const RecordField& field) {
         return values.size() > kMaxValuesOfCell;
     };
     const RecordView* record = m_fields.record();
-    if (record == nullptr || isSessionKey(*record) || m_fields.piece().batchOf(m_fields.row()).isControl) {
+    if (record == nullptr || isConnectSecret(*record) || m_fields.piece().batchOf(m_fields.row()).isControl) {
         return values;
     }
     if (field.isHeader) {

@@ -13,6 +13,7 @@ TEST(LogSecrets, MasksCredentialsAndKeepsTheRest) {
           {R"({"token":"","password":"c"})", R"({"token":"","password":"***"})"},
           {R"(required user_admin="abc"; KAFKA_SASL_PASS=abc)", R"(required user_admin="***"; KAFKA_SASL_PASS=***)"},
           {R"(password\u003d\"abc\" \u0027secret\u0027: \u0027abc\u0027)", R"(password=\"***\" 'secret': '***')"},
+          {"AccountKey=abc sig=abc https://h/?sv=1&sig=abc", "AccountKey=*** sig=*** https://h/?sv=1&sig=***"},
           {"basic.auth.user.info = ada:abc", "basic.auth.user.info = ***"},
           {"https://ada:a@c@registry:8081/ids", "https://ada:***@registry:8081/ids"},
           {"Authorization: Basic YWJj and eyJhbGc.e30.c2ln", "Authorization: Basic *** and ***"},
