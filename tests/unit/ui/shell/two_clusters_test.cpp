@@ -335,9 +335,10 @@ TEST_F(TwoClusters, RunAllListsWhatDiffersAndCapturesPerCluster) {
     panel.question().sendButton().click();
     ASSERT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().contains(u"passed"); }));
     EXPECT_EQ(panel.messages().cause().toStdString(), "new: 3 of 3 passed. old: 2 of 2 passed.");
-    EXPECT_THAT(panel.messages().nextStep().toStdString(),
-                ::testing::StartsWith("Responses that differ (1 of 2): 2-groups."));
-    EXPECT_THAT(panel.messages().nextStep().toStdString(), HasSubstr("old did not get 1 request"));
+    EXPECT_EQ(panel.messages().nextStep().toStdString(),
+              "Responses that differ (1 of 2): 2-groups.\n"
+              "Not compared, because a cluster did not get them or did not respond: 3-produce.\n"
+              "old did not get 1 request: it gets no write, and nothing that follows one in a folder.");
     EXPECT_THAT(m_own.requests(), ::testing::ElementsAre(HasSubstr("ListGroups v3"), HasSubstr(kOwnTopicId)));
     EXPECT_THAT(m_second.requests(), ::testing::ElementsAre(HasSubstr("ListGroups v3")));
 }

@@ -242,13 +242,11 @@ TEST_F(TopicsPageTest, TheLatestRecordsBeforeAnEndAreNoHistory) {
     page.picker().choose(QStringLiteral("orders"), TopicOrigin::Files);
     page.bar().setStart({.partition = {}, .until = {ReadingEnd::Kind::Offset, 9}, .isLatest = true});
     page.loader().read();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return page.bar().facts().contains(u"incomplete"); }))
-        << "offsets before 7 are missing";
-    EXPECT_TRUE(page.bar().facts().startsWith(u"1 latest of 4 records"));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.bar().facts() == u"1 latest of 4 records · incomplete"; }))
+        << "offsets before 7 are missing: " << page.bar().facts().toStdString();
     ASSERT_TRUE(QTest::qWaitFor([&] { return rows().rowCount() == 1; }));
     EXPECT_EQ(cell(0, TopicRowsModel::OffsetColumn), QStringLiteral("7"));
-    EXPECT_THAT(page.rows().stability().toStdString(),
-                ::testing::HasSubstr("Not shown: 2 superseded records, 1 tombstone"));
+    EXPECT_EQ(page.rows().stability().toStdString(), "Not shown: 2 superseded records, 1 tombstone");
     EXPECT_FALSE(rows().coverage().hasHistory() || rows().coverage().hasEnd);
 }
 
