@@ -25,8 +25,9 @@ namespace {
 
 constexpr const char* kProduceFooter =
     R"(Writes one record per line of standard input. It needs confirmation on a terminal, and --yes elsewhere. The topic must
-exist. Keys are placed by --partitioner, else by the configuration's partitioner or partitioner.class, else as librdkafka does if the file is read as its, else as Java does.
-If the configuration's is unknown, a record with a key needs --partitioner or a partition. Records without a key change
+exist. Keys are placed by --partitioner, else by the configuration's partitioner or partitioner.class, else by the
+default of the client that the configuration is written for: librdkafka's, or otherwise Java's. If the configuration's
+partitioner is unknown, a record with a key needs --partitioner or a partition. Records without a key change
 partition with each batch, among those that have a leader. A line without the --key-separator has no key. A carriage
 return at the end of a line is dropped, and an empty line is a record with an empty value. A byte order mark is removed,
 and UTF-16 that has one is converted to UTF-8.
