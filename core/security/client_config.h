@@ -48,6 +48,7 @@ public:
     Result<void> set(std::string_view key, std::string value, const std::string& place);
     // The other's entries win. A JAAS entry is replaced as a whole.
     void merge(const ClientConfig& other);
+    // A login is the SASL settings and the client's key. The mechanism, the handshake and the trust store are not.
     bool hasLogin() const;
     void removeLogin();
 

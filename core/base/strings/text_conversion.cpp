@@ -44,7 +44,7 @@ std::vector<std::string_view> split(std::string_view text, std::string_view sepa
     std::vector<std::string_view> parts;
     for (std::size_t begin = 0; begin <= text.size();) {
         std::size_t end = 0;
-        // Searching for one character is several times as fast, which the start of bscope notices.
+        // find() can use memchr, whereas find_first_of() tests each character against the set.
         if (separators.size() == 1) {
             end = text.find(separators.front(), begin);
         } else {

@@ -5,9 +5,9 @@
 
 namespace brokerscope {
 
-// What the configuration's `partitioner` and `partitioner.class` name; without them the default of the client
-// whose file was read last, or Java's. It is not known if it is the application's own, if it ignores keys, or if the
-// two keys disagree.
+// What the configuration's `partitioner` and `partitioner.class` name. Without them, it is the default of the last
+// file whose keys show its client, or Java's if no file does. It is not known if it is the application's own, if it
+// ignores keys, or if the two keys disagree.
 PartitionerChoice partitionerSetting(const ClientConfig& config);
 
 }  // namespace brokerscope

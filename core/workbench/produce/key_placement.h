@@ -23,7 +23,7 @@ public:
     void addRecords(const std::deque<SharedTopicPiece>& chunks, const Limits& limits, const CancelToken& cancel);
 
     bool hasSplitKeys() const { return m_splitKeys > 0; }
-    // The first that fits all keys, or `fallback` while there are none. Nothing: none fits.
+    // `fallback` if it fits all keys or there are none, else the first that fits them all. Nothing: none fits.
     std::optional<Partitioner> partitioner(Partitioner fallback = Partitioner::Java) const;
     std::string text() const;  // sentences; empty: there is nothing to say
 
