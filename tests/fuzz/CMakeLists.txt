@@ -45,7 +45,7 @@ function(brokerscope_fuzz)
   file(ARCHIVE_EXTRACT INPUT ${corpus} DESTINATION ${found})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${corpus})
   add_test(NAME ${preset}/fuzz:${arg_NAME} COMMAND ${target} ${options} ${found})
-  set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES LABELS "${preset};fuzz" TIMEOUT 300
+  set_tests_properties(${preset}/fuzz:${arg_NAME} PROPERTIES LABELS "${preset};fuzz" TIMEOUT 120
                                                              REQUIRED_FILES $<TARGET_FILE:${target}>)
   # With coverage, the slowest corpora need a core to themselves.
   if(BROKERSCOPE_FUZZ_COVERAGE AND arg_NAME MATCHES "^(group_events|proxy|text_log|topic_rows|topic_state)$")
