@@ -21,6 +21,7 @@ constexpr std::uint64_t kLoginToken = UINT64_MAX - 1;
 constexpr std::uint64_t kMaskedLoginToken = UINT64_MAX - 2;
 constexpr std::uint64_t kIdentityToken = UINT64_MAX - 3;
 constexpr std::int64_t kCredentialsPollNs = 2'000'000;
+constexpr std::int64_t kMaxStrayFrames = 16;
 
 bool isOfLogin(const Exchange& exchange) {
     return exchange.token == kLoginToken || exchange.token == kMaskedLoginToken;
@@ -100,6 +101,7 @@ void ConnectionMachine::openSocket() {
     facts.limits = m_settings.limits;
     facts.schemas = m_settings.schemas;
     facts.topicNames = m_settings.topicNames;
+    facts.maxStrayFrames = kMaxStrayFrames;
     m_decoder = std::make_unique<ConnectionDecoder>(m_registry, std::move(facts));
     m_decoder->setAddressHasWorked(m_settings.identity != nullptr &&
                                    m_settings.identity->wasReached(m_settings.broker));
@@ -512,6 +514,11 @@ void ConnectionMachine::on(const connection_event::Close&) {
 }
 
 bool ConnectionMachine::failIfBroken() {
+    if (m_decoder->isFlooded()) {
+        const std::string frames =
+            "more than " + std::to_string(kMaxStrayFrames) + " stray frames from " + m_settings.broker.toString();
+        end({failure(MessageId::CorrelationUnexpected, {frames, "one response per request"}).error(), std::nullopt});
+    }
     if (m_state == State::Ended || !m_decoder->brokenResponses()) {
         return false;
     }

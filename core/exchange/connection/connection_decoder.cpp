@@ -74,6 +74,7 @@ void ConnectionDecoder::requestFrame(std::shared_ptr<const ByteBuffer> frame, co
     exchange.times.sentNs = now.steadyNs;
     exchange.times.wallMs = now.wallMs;
     exchange.request = std::move(frame);
+    --m_strayFrames;
     if (m_sasl.tokensFlow() && !m_sasl.takesFromClient(*exchange.request)) {
         finishUnansweredTokens();
     }
@@ -166,6 +167,10 @@ std::optional<Exchange> ConnectionDecoder::takeBeingWritten(std::uint64_t token)
 void ConnectionDecoder::responseBytes(ByteView bytes, StreamTime now) {
     while (const auto frame = m_responses.next(bytes, now)) {
         m_hasAnswered = true;
+        ++m_strayFrames;
+        if (isFlooded()) {
+            return;
+        }
         answer(*frame);
         allowTokens();
     }

@@ -23,6 +23,8 @@ struct ConnectionFacts {
     Limits limits;
     SchemaChoice schemas;
     std::shared_ptr<TopicNames> topicNames;  // shared with the cluster's other connections; null: of this one alone
+    // By how many the responses may outnumber the requests. The bytes after that are dropped.
+    std::int64_t maxStrayFrames = INT64_MAX;
 };
 
 // What only the sender knows about a request.
@@ -79,6 +81,7 @@ public:
     std::size_t inFlight() const;
     const std::optional<Error>& brokenRequests() const { return m_requests.error(); }
     const std::optional<Error>& brokenResponses() const { return m_responses.error(); }
+    bool isFlooded() const { return m_strayFrames > m_facts.maxStrayFrames; }
     // Names of topic ids, told so far and later; never null.
     std::shared_ptr<const TopicNames> topicNames() const { return m_summarizer.topicNames(); }
 
@@ -123,7 +126,8 @@ private:
     FrameSplitter m_responses;
     SaslStage m_sasl;
     ExchangeSummarizer m_summarizer;
-    ByteBuffer m_afterBreak;  // answering bytes after those that are no size, up to 4 KiB
+    ByteBuffer m_afterBreak;         // answering bytes after those that are no size, up to 4 KiB
+    std::int64_t m_strayFrames = 0;  // responses minus requests
     bool m_hasAddressWorked = false;
     bool m_hasAnswered = false;
     bool m_tokensMayBegin = false;         // a SaslHandshake v0 waits

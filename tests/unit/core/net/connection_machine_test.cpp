@@ -186,6 +186,24 @@ TEST(ConnectionMachine, NamesPeersThatAreNotKafka) {
     EXPECT_EQ(book.all<CloseSocket>().size(), 1u);
 }
 
+TEST(ConnectionMachine, AFloodOfStrayFramesEndsTheConnection) {
+    const std::string stray = "00000004 000003e8";
+    Playbook book;
+    book.becomeReady();
+    book.receive(stray);
+    EXPECT_TRUE(book.isReady());
+    std::string flood;
+    for (int i = 0; i < 1000; ++i) {
+        flood += stray;
+    }
+    book.receive(flood);
+    EXPECT_EQ(book.all<connection_command::Finished>().size(), 15U);
+    const auto ended = book.all<connection_command::Ended>();
+    ASSERT_EQ(ended.size(), 1U);
+    EXPECT_EQ(ended[0]->error.text(),
+              "expected one response per request, got more than 16 stray frames from broker:9092: no matching request");
+}
+
 TEST(ConnectionMachine, OversizedAnswerEndsTheConnection) {
     ConnectionSettings settings;
     settings.limits.frame = 1000;
