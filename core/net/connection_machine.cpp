@@ -341,7 +341,7 @@ void ConnectionMachine::beginLogin() {
 void ConnectionMachine::continueLogin(const Result<SaslLogin::Step>& step) {
     if (!step) {
         m_login.reset();
-        end({step.error(), std::nullopt});
+        end(loginFailure(step.error(), m_state == State::Ready));
         return;
     }
     const std::int64_t lifetimeMs = m_login->lifetimeMs();
@@ -366,6 +366,16 @@ void ConnectionMachine::continueLogin(const Result<SaslLogin::Step>& step) {
     } else {
         m_commands.emplace_back(connection_command::StopTimer{TimerId::Connect});
     }
+}
+
+// A broker refuses a renewal whose principal has changed, as that of an assumed role does. Only the login of a new
+// connection shows whether the credentials are wrong, so this counts as a lost connection, which callers retry.
+TransportError ConnectionMachine::loginFailure(const Error& error, bool isRenewal) const {
+    if (!isRenewal || error.id == MessageId::Cancelled) {
+        return {error, std::nullopt};
+    }
+    const std::string reason = "re-authentication failed: " + error.text();
+    return {failure(MessageId::ConnectionClosed, {m_settings.broker.toString(), reason}).error(), std::nullopt};
 }
 
 void ConnectionMachine::verifyPeer() {
@@ -534,7 +544,7 @@ void ConnectionMachine::end(const TransportError& error) {
     if (m_state == State::Ended) {
         return;
     }
-    m_state = State::Ended;
+    const bool wasReady = std::exchange(m_state, State::Ended) == State::Ready;
     TransportError reason = error;
     if (m_decoder != nullptr) {
         m_decoder->end(error, m_versions.get());
@@ -545,7 +555,7 @@ void ConnectionMachine::end(const TransportError& error) {
             } else if (exchange.token == kIdentityToken && exchange.failure) {
                 reason = {m_check->take(exchange).error(), std::nullopt};
             } else if (m_login != nullptr && isOfLogin(exchange) && exchange.failure) {
-                reason = {m_login->take(exchange).error(), std::nullopt};
+                reason = loginFailure(m_login->take(exchange).error(), wasReady);
             }
             tellFinished(std::move(exchange));
         }

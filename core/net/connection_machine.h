@@ -77,6 +77,7 @@ private:
     void negotiated(std::shared_ptr<const BrokerVersions> versions);
     void beginLogin();
     void continueLogin(const Result<SaslLogin::Step>& step);
+    TransportError loginFailure(const Error& error, bool isRenewal) const;
     void verifyPeer();
     void continueVerifying(const IdentityCheck::Step& step);
     void becomeReady();

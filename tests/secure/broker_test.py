@@ -26,6 +26,15 @@ CLIENT_FILES = sorted(
     path for path in FILES.iterdir() if path.suffix in (".properties", ".conf") and "bootstrap" in path.read_text()
 )
 SECRETS = ["alice-secret", "store-secret", "key-secret", "client-secret", (FILES / "token").read_text().split(".")[2]]
+# An unsecured token for 4 s, of each superuser in turn. It is slow, so that requests wait for the renewal.
+CHANGING_TOKEN = r"""
+part() { printf %s "$1" | base64 -w0 | tr '+/' '-_' | tr -d =; }
+sleep 0.5
+[ "$(tail -n 1 "$1")" = alice ] && user=ANONYMOUS || user=alice
+echo $user >>"$1"
+now=$(date +%s)
+echo "$(part '{"alg":"none"}').$(part "{\"sub\":\"$user\",\"iat\":$((now - 1)),\"exp\":$((now + 4))}")."
+"""
 os.environ["KRB5_CONFIG"] = str(FILES / "krb5.conf")
 sys.path.append(str(SCRIPTS / "secure_kafka"))
 from tokens import signed_token  # noqa: E402
@@ -294,6 +303,26 @@ class Sessions(WithFolder):
             each["error"]["code"] for each in objects(bscope("capture", recording, "--format", "json")) if "error" in each
         }
         self.assertLessEqual(failures, {"CANCELLED"})
+
+    def test_produce_reconnects_when_a_renewal_has_another_principal(self):
+        calls = self.folder / "calls"
+        calls.touch()
+        script = self.folder / "token.sh"
+        script.write_text(CHANGING_TOKEN)
+        topic = json.dumps({"topics": [{"name": "renewed", "numPartitions": 1, "replicationFactor": 1}], "timeoutMs": 30000})
+        bscope(*using("plain.properties"), "send", "CreateTopics", "--yes", "--body", topic)
+        settings = {
+            "security.protocol": "SASL_PLAINTEXT",
+            "sasl.mechanism": "OAUTHBEARER",
+            "sasl.oauthbearer.token.command": f"sh '{script}' '{calls}'",
+        }
+        producing = command(*at("unsecured"), "produce", "renewed", "--yes", settings=settings)
+        with subprocess.Popen(producing, stdin=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as producer:
+            while producer.poll() is None and len(calls.read_text().split()) < 3:
+                print("record", file=producer.stdin, flush=True)
+                time.sleep(0.1)
+            errors = producer.communicate()[1]
+        self.assertEqual(producer.returncode, 0, errors)
 
     def test_no_request_is_lost_behind_a_fetch_that_outlasts_the_session(self):
         partition = {"partition": 0, "fetchOffset": 25, "partitionMaxBytes": 1000}
