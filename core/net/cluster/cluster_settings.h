@@ -46,6 +46,8 @@ struct ClusterSettings {
     bool noRecords = false;  // records of users' topics are fetched only on request, so their ages are unknown
     PartitionerChoice partitioner = {};               // for records that views compose
     std::shared_ptr<const ClientConfig> config = {};  // that these were made from, for the diagnosis; null: none
+    // An older idle connection is replaced before it is used. Azure forgets one after 4 minutes, without closing it.
+    std::chrono::milliseconds maxIdle = std::chrono::minutes(3);
 };
 
 }  // namespace brokerscope

@@ -31,6 +31,11 @@ ConnectionPool::~ConnectionPool() {
 
 ConnectionPool::Entry& ConnectionPool::entryFor(const Endpoint& endpoint) {
     Entry& entry = m_entries[endpoint];
+    const std::int64_t idleMs = currentTime().wallMs - entry.usedMs;
+    // A login that the user has sent by hand would be lost.
+    if (entry.ready && idleMs >= m_settings.maxIdle.count() && !isInFlightOn(entry.connection) && !skipsLogin()) {
+        leave(std::exchange(entry, {}).connection);
+    }
     if (entry.connection != nullptr) {
         return entry;
     }
@@ -60,10 +65,13 @@ ConnectionPool::Entry& ConnectionPool::entryFor(const Endpoint& endpoint) {
     return entry;
 }
 
+bool ConnectionPool::skipsLogin() const {
+    return m_settings.security != nullptr && m_settings.security->settings().skipsLogin;
+}
+
 // A user who skips the negotiation or the login sends the first request to a bootstrap server by hand.
 bool ConnectionPool::mustVerify(const Endpoint& endpoint) const {
-    const bool isManual =
-        !m_settings.negotiate || (m_settings.security != nullptr && m_settings.security->settings().skipsLogin);
+    const bool isManual = !m_settings.negotiate || skipsLogin();
     return m_settings.identity != nullptr && !(isManual && m_settings.identity->isBootstrap(endpoint));
 }
 
@@ -135,10 +143,12 @@ void ConnectionPool::follow(const Endpoint& endpoint, Connection* connection) {
     connect(connection, &Connection::finished, this, [this, endpoint, connection](const Exchange& exchange) {
         // A broker handles one request of a connection at a time: behind one that it does not answer, none is answered.
         const auto entry = m_entries.find(endpoint);
-        if (exchange.failure && entry != m_entries.end() && entry->second.connection == connection &&
-            entry->second.ready) {
-            m_entries.erase(entry);
-            leave(connection);
+        if (entry != m_entries.end() && entry->second.connection == connection && entry->second.ready) {
+            entry->second.usedMs = currentTime().wallMs;
+            if (exchange.failure) {
+                m_entries.erase(entry);
+                leave(connection);
+            }
         }
         learnIdentity(exchange);
         exchangeFinished(exchange);
@@ -185,6 +195,7 @@ void ConnectionPool::giveUp(quint64 token, const TransportError& error) {
 void ConnectionPool::connectionReady(const Endpoint& endpoint, const std::shared_ptr<const BrokerVersions>& versions) {
     Entry& entry = m_entries[endpoint];
     entry.ready = true;
+    entry.usedMs = currentTime().wallMs;
     m_reached.insert(endpoint);
     if (m_settings.identity != nullptr) {
         m_settings.identity->noteReached(endpoint);

@@ -62,9 +62,11 @@ private:
         bool ready = false;
         std::shared_ptr<const BrokerVersions> versions;
         std::vector<Prepared> waiting;
+        std::int64_t usedMs = 0;  // by the wall clock, which also runs while a laptop sleeps
     };
 
     Entry& entryFor(const Endpoint& endpoint);
+    bool skipsLogin() const;
     bool mustVerify(const Endpoint& endpoint) const;
     void learnIdentity(const Exchange& exchange);
     void watchDialling(const Endpoint& endpoint, Connection* connection);

@@ -74,6 +74,28 @@ protected:
     std::unique_ptr<ConnectionPool> m_pool;
 };
 
+TEST_F(ConnectionPoolTest, AConnectionThatWasIdleForTooLongIsReplacedBeforeItIsUsed) {
+    make(
+        [](QTcpSocket& socket, const ByteBuffer& frame) {
+            ByteBuffer response = *fromHex("00000010 00000000 00000000 ffffffff 00000000");
+            std::copy(frame.begin() + 8, frame.begin() + 12, response.begin() + 4);
+            socket.write(reinterpret_cast<const char*>(response.data()), static_cast<qint64>(response.size()));
+        },
+        10s);
+    const ConnectionId used = ask(10s).value()->connection;
+    EXPECT_EQ(ask(10s).value()->connection, used);
+
+    ClusterSettings settings = poolSettings(10s);
+    settings.maxIdle = 20ms;
+    m_pool = std::make_unique<ConnectionPool>(SchemaRegistry::embedded(), settings, m_store);
+    const ConnectionId idle = ask(10s).value()->connection;
+    const std::int64_t usedMs = currentTime().wallMs;
+    ASSERT_TRUE(runUntil([&] { return currentTime().wallMs - usedMs >= settings.maxIdle.count(); }));
+    const auto later = ask(10s).value();
+    EXPECT_NE(later->connection, idle);
+    EXPECT_FALSE(later->failure);
+}
+
 // What is learnt of an address holds for the connection that is open, too.
 TEST_F(ConnectionPoolTest, ABrokerThatIsNamedIsInTheExchangesOfItsConnection) {
     make(
