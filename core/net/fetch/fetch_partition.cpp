@@ -5,30 +5,46 @@
 #include "core/records/record_reader.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 
 namespace brokerscope {
 
-std::int64_t offsetAfter(ByteView records, std::int64_t position, std::optional<Error>& fault) {
+FetchedExtent fetchedExtent(ByteView records, std::int64_t position) {
+    FetchedExtent extent{.nextOffset = position, .records = records};
+    std::optional<std::int64_t> previousEnd;
     BatchIterator entries(records);
     for (BatchEntry entry; entries.next(entry);) {
-        switch (entry.kind) {
-            case EntryKind::Batch:
-                position = std::max(position, BatchHeader::read(entry.bytes).nextOffset());
-                break;
-            case EntryKind::Message:
-                position = std::max(position, saturatedSum(entry.offset, 1));
-                break;
-            case EntryKind::UnknownMagic:
-            case EntryKind::Invalid: {
-                const Diagnostic remark = entryRemarks(entry).front();
-                fault = Error{remark.id, remark.arguments, remark.span, remark.path};
-                return position;
-            }
-            case EntryKind::Partial:
-                return position;
+        if (entry.kind == EntryKind::Partial) {
+            extent.isCut = true;
+            break;
         }
+        if (entry.kind != EntryKind::Batch && entry.kind != EntryKind::Message) {
+            const Diagnostic remark = entryRemarks(entry).front();
+            extent.fault = Error{remark.id, remark.arguments, remark.span, remark.path};
+            break;
+        }
+        std::int64_t end = saturatedSum(entry.offset, 1);
+        if (entry.kind == EntryKind::Batch) {
+            end = BatchHeader::read(entry.bytes).nextOffset();
+        }
+        if (end <= previousEnd) {
+            extent.records = records.first(static_cast<std::size_t>(entry.bytes.data() - records.data()));
+            extent.fault = failure(MessageId::Other,
+                                   {fmt::format("the broker repeats or reorders records: offset {} follows offset {}",
+                                                entry.offset, saturatedDifference(*previousEnd, 1))})
+                               .error();
+            break;
+        }
+        previousEnd = end;
+        extent.nextOffset = std::max(position, end);
     }
-    return position;
+    return extent;
+}
+
+std::int64_t offsetAfter(ByteView records, std::int64_t position, std::optional<Error>& fault) {
+    const FetchedExtent extent = fetchedExtent(records, position);
+    fault = extent.fault;
+    return extent.nextOffset;
 }
 
 }  // namespace brokerscope

@@ -60,8 +60,16 @@ struct FetchPartition {
     }
 };
 
-// Where reading goes on after a record set that was read from `position` on: behind its last whole entry. `fault` is
-// set where the entries cannot be stepped through to their end.
+// What a record set holds that was read from some position on.
+struct FetchedExtent {
+    std::int64_t nextOffset = 0;      // behind its last whole entry, and at least that position
+    ByteView records = {};            // without the entries from the first one on that repeats offsets
+    bool isCut = false;               // its last entry is incomplete
+    std::optional<Error> fault = {};  // the entries cannot be stepped through to their end
+};
+FetchedExtent fetchedExtent(ByteView records, std::int64_t position);
+
+// The next offset and the fault of that extent.
 std::int64_t offsetAfter(ByteView records, std::int64_t position, std::optional<Error>& fault);
 
 }  // namespace brokerscope

@@ -180,7 +180,11 @@ void FetchPartitions::endTold(FetchPartition& partition, std::int64_t offset) {
         endListedAgain(partition, offset);
         return;
     }
-    partition.logEnd = std::max<std::int64_t>(offset, 0);
+    if (offset < 0) {
+        fail(partition, otherProblem(fmt::format("the broker lists {} as the log end offset", offset)));
+        return;
+    }
+    partition.logEnd = offset;
     partition.phase = FetchPhase::StartWanted;
     if (const auto start = m_options.startOffsets.find(partition.index); start != m_options.startOffsets.end()) {
         partition.first = std::min(start->second, partition.logEnd);
@@ -193,6 +197,12 @@ void FetchPartitions::endTold(FetchPartition& partition, std::int64_t offset) {
 
 void FetchPartitions::startTold(FetchPartition& partition, std::int64_t offset) {
     partition.troubleSinceNs = -1;
+    const bool isNeeded =
+        partition.isAdded || m_options.from == FetchFrom::Beginning || m_options.from == FetchFrom::BeforeEnd;
+    if (offset < 0 && partition.logEnd > 0 && isNeeded) {
+        fail(partition, otherProblem(fmt::format("the broker lists {} as the log start offset", offset)));
+        return;
+    }
     if (offset == partition.logEnd && partition.logStart < 0 && m_options.from != FetchFrom::Timestamp) {
         ++m_progress.partitionsEmpty;
         addOffsets(m_progress.offsetsDeleted, 0, offset);
@@ -267,15 +277,19 @@ void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
         tellEnds(partition, data, answer);
         return;
     }
-    std::optional<Error> fault;
-    const std::int64_t next = offsetAfter(data.records, partition.position, fault);
+    const auto [next, records, isCut, fault] = fetchedExtent(data.records, partition.position);
     if (next == partition.position && !fault) {
-        enlarge(partition);
+        if (isCut) {
+            enlarge(partition);
+        } else {
+            fail(partition, otherProblem(fmt::format(
+                                "the broker ignores the fetch offset {}: it returns only earlier records", next)));
+        }
         return;
     }
     partition.highWatermark = data.highWatermark;
     partition.lastStableOffset = data.lastStableOffset;
-    m_pieces.push_back({m_options.topic, m_topicId, partition.index, answer, data.records, partition.position,
+    m_pieces.push_back({m_options.topic, m_topicId, partition.index, answer, records, partition.position,
                         partition.stopAt, data.logStartOffset, data.highWatermark, data.lastStableOffset, data.aborted,
                         std::nullopt, std::min(partition.maxBytes, m_options.maxBytes)});
     addOffsets(m_progress.offsetsDone, partition.position, std::min(next, wantedEnd(partition)));
@@ -283,7 +297,7 @@ void FetchPartitions::take(FetchPartition& partition, const FetchedData& data,
     partition.servedAt = m_progress.answers + 1;
     partition.position = next;
     partition.isAtEnd = next >= data.highWatermark;
-    partition.epochs.add(data.records);
+    partition.epochs.add(records);
     if (fault) {
         fail(partition, problemFrom(*fault));
     } else if (isAtEndOffset(partition)) {
