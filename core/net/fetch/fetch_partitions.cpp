@@ -433,7 +433,7 @@ void FetchPartitions::trouble(FetchPartition& partition, const FetchProblem& pro
     }
     partition.isAtEnd = false;
     partition.phase = FetchPhase::Leaderless;
-    m_isTroubled = true;
+    m_troubledSinceNs = std::max(m_troubledSinceNs.value_or(0), partition.troubleSinceNs);
 }
 
 bool FetchPartitions::reportLasting(FetchPartition& partition, FetchProblem problem) {

@@ -73,7 +73,9 @@ public:
     void setNow(std::int64_t nowNs) { m_nowNs = nowNs; }
     // Since the last call.
     std::vector<FetchPiece> takePieces() { return std::exchange(m_pieces, {}); }
-    bool takeTroubled() { return std::exchange(m_isTroubled, false); }
+    std::optional<std::int64_t> takeTroubled() {
+        return std::exchange(m_troubledSinceNs, {});
+    }  // when the latest trouble began
     const FetchProgress& progress() const { return m_progress; }
 
 private:
@@ -108,7 +110,7 @@ private:
     std::vector<BrokerInfo> m_brokers;  // of the last metadata
     std::map<std::int32_t, FetchPartition> m_all;
     std::vector<FetchPiece> m_pieces;
-    bool m_isTroubled = false;
+    std::optional<std::int64_t> m_troubledSinceNs;
     FetchProgress m_progress;
 };
 

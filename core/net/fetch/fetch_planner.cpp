@@ -77,8 +77,8 @@ FlowSteps FetchPlanner::stop(std::int64_t nowNs) {
 }
 
 FlowSteps FetchPlanner::advance() {
-    if (m_partitions.takeTroubled()) {
-        m_metadataNotBeforeNs = m_nowNs + kPauseNs;
+    if (const auto sinceNs = m_partitions.takeTroubled()) {
+        m_metadataNotBeforeNs = m_nowNs + retryDelayNs(m_nowNs - *sinceNs);
     }
     if (!m_isOver && !m_isStopped) {
         wantMetadata();
@@ -327,7 +327,7 @@ FlowSteps FetchPlanner::prepared(const Endpoint& broker, const PreparedResult& r
     if (result) {
         link.state = LinkState::Ready;
         link.versions = *result;
-        link.backoff.reached();
+        link.backoff.reached(nowNs);
     } else {
         linkFailed(broker, result.error(), link.preparingSinceNs);
     }

@@ -81,7 +81,7 @@ FlowSteps GroupPoller::prepared(const Endpoint& broker, const PreparedResult& re
         link.state = LinkState::Ready;
         link.versions = *result;
         link.lacksConfigs = false;  // it may be of another release now
-        link.backoff.reached();
+        link.backoff.reached(nowNs);
         m_isLost = false;
     } else {
         linkFailed(broker, result.error());
@@ -439,7 +439,9 @@ void GroupPoller::coordinatorsAnswered(const Asked& asked, const Exchange& excha
         group.troubleSinceNs = !passes || group.troubleSinceNs >= 0 ? group.troubleSinceNs : m_nowNs;
         if (!passes || m_nowNs - group.troubleSinceNs >= kLongTroubleMs * kMsInNs) {
             cannotAsk({name}, m_context.registry.errorName(found.errorCode),
-                      passes ? kTroublePauseMs : std::max(m_options.calmMs, group.denials.nextMs()), found.errorCode);
+                      passes ? retryDelayNs(m_nowNs - group.troubleSinceNs) / kMsInNs
+                             : std::max(m_options.calmMs, group.denials.nextMs()),
+                      found.errorCode);
         }
     }
 }
@@ -451,8 +453,8 @@ void GroupPoller::listRefused(const Endpoint& broker, std::int16_t errorCode) {
         cannotList(broker, why);
         return;
     }
-    link.listAtNs = m_nowNs + kTroublePauseMs * kMsInNs;
     link.listTroubleSinceNs = link.listTroubleSinceNs >= 0 ? link.listTroubleSinceNs : m_nowNs;
+    link.listAtNs = m_nowNs + retryDelayNs(m_nowNs - link.listTroubleSinceNs);
     if (m_nowNs - link.listTroubleSinceNs >= kLongTroubleMs * kMsInNs) {
         tellListBlind(link, why);
     }

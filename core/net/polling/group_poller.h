@@ -29,7 +29,7 @@ namespace brokerscope {
 // no list has are looked for with FindCoordinator, once __consumer_offsets or any group is there: a broker that is
 // asked before makes that topic. One request a broker, API and tick: all groups of a type that are due go into one.
 // Trouble (a broker away, NOT_COORDINATOR, a coordinator that loads) is tried again every 100 ms with new metadata and
-// lists, a broker that stays away less often (ReconnectBackoff); what does not decode, is refused or not served at the
+// lists, less often if it lasts (ReconnectBackoff); what does not decode, is refused or not served at the
 // next regular time. While a broker hangs, the others are asked every second who took its groups over. Nothing ends the
 // poll, and whatever cannot be asked is told as news: at once, but a coordinator that is not ready, or does not list
 // for that reason, after a second, and one that hangs after five. Lists are not missed where groups were named, nor are
