@@ -45,7 +45,10 @@ struct ClusterStatus {
     std::string shareStateProblem = {};  // "is not read": why __share_group_state is not read; empty: it is
     std::string bootstrap = {};          // HOST:PORT, for the commands that advice suggests; empty: not known
     std::int64_t pausedMs = -1;          // when the watch was paused, by the events' clock; -1: it is not
+    std::string listProblem = {};        // why groups may be missing at present; empty: no reason is known
+    bool isObserved = false;             // something was learnt about groups, if only that there are none
 
+    bool isUnobservable() const { return !isObserved && !listProblem.empty(); }
     bool operator==(const ClusterStatus&) const = default;
 };
 

@@ -350,6 +350,8 @@ void Investigation::countUnobserved() {
     std::string missing;
     if (!m_next.cluster.missingPast.empty()) {
         missing = "The groups' history could not be read from __consumer_offsets: " + m_next.cluster.missingPast;
+    } else if (!m_next.cluster.listProblem.empty()) {
+        missing = "Groups may be missing, because they cannot be listed: " + m_next.cluster.listProblem;
     } else if (isEmpty && m_sources.cluster != nullptr) {
         missing = "The cluster lists no groups. It has none, or this user lacks DESCRIBE on them";
     } else if (isEmpty && !m_sources.isLive() && !m_saved) {

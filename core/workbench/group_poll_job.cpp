@@ -47,7 +47,7 @@ void GroupPollJob::progressed() {
         }
         m_stream->push(std::move(news));
     }
-    m_stream->setRequests(m_poller->requests());
+    m_stream->setProgress(m_poller->requests(), m_poller->problem());
 }
 
 void GroupPollJob::ended(const Result<std::monostate>& result) {

@@ -29,6 +29,11 @@ std::uint64_t GroupPollStream::requests() const {
     return m_requests;
 }
 
+std::string GroupPollStream::listProblem() const {
+    const std::lock_guard lock(m_mutex);
+    return m_listProblem;
+}
+
 std::uint64_t GroupPollStream::lost() const {
     const std::lock_guard lock(m_mutex);
     return m_lost;
@@ -79,9 +84,10 @@ void GroupPollStream::push(GroupPollNews news) {
     tellReader(lock);
 }
 
-void GroupPollStream::setRequests(std::uint64_t requests) {
+void GroupPollStream::setProgress(std::uint64_t requests, std::string listProblem) {
     const std::lock_guard lock(m_mutex);
     m_requests = requests;
+    m_listProblem = std::move(listProblem);
 }
 
 GroupPollStream::Wishes GroupPollStream::takeWishes() {

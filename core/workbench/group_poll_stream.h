@@ -37,6 +37,7 @@ public:
     std::optional<Error> problem() const;
     std::uint64_t requests() const;  // sent since the start
     std::uint64_t lost() const;
+    std::string listProblem() const;  // see GroupPoller::problem()
     void setBusy(const std::string& group, bool isBusy);
     void setVisible(std::set<std::string> groups);
     void setTopics(std::vector<std::string> topics);
@@ -45,7 +46,7 @@ public:
 
     // For the poll, which is woken when the reader wishes something or has cancelled.
     void push(GroupPollNews news);
-    void setRequests(std::uint64_t requests);
+    void setProgress(std::uint64_t requests, std::string listProblem);
     Wishes takeWishes();
     void finish(std::optional<Error> problem);
 
@@ -53,6 +54,7 @@ private:
     std::deque<GroupPollNews> m_news;
     Wishes m_wishes;
     std::optional<Error> m_problem;
+    std::string m_listProblem;
     std::uint64_t m_requests = 0;
     std::uint64_t m_lost = 0;
     bool m_hasEnded = false;

@@ -4,7 +4,7 @@
 import unittest
 
 import logs
-from bscope import bscope
+from bscope import Follower, bscope
 from fake_cluster import FakeCluster, Partition, encoded
 
 
@@ -50,6 +50,43 @@ class Fetching(WithOneBroker):
     def test_the_start_is_not_listed(self):
         self.list_offsets(-1, 3)
         self.expect([], "the broker lists -1 as the log start offset")
+
+
+class ClosingOnListGroups(WithOneBroker):
+    def setUp(self):
+        super().setUp()
+        self.cluster.groups["g"] = (1, {"a": [0]})
+        self.cluster.ListGroups = self.close
+
+    @staticmethod
+    def close(request):
+        raise OSError
+
+    def expect_unobserved(self, *arguments):
+        with Follower("-b", self.cluster.address, *arguments) as watch:
+            watch.wait_for_message("groups may be missing, because they cannot be listed")
+        messages = "".join(watch.messages)
+        self.assertIn(f"no group could be observed: {self.cluster.address} closed the connection", messages)
+        self.assertNotIn("does not exist", messages)
+        self.assertEqual(watch.process.returncode, 3)
+
+    def test_a_watch_of_all_groups(self):
+        self.expect_unobserved("groups", "watch")
+
+    def test_a_watch_of_one_group(self):
+        self.expect_unobserved("groups", "watch", "g")
+
+    def test_a_watch_goes_on_when_the_broker_has_recovered(self):
+        with Follower("-b", self.cluster.address, "groups", "watch", "g") as watch:
+            watch.wait_for_message("cannot be listed")
+            del self.cluster.ListGroups
+            watch.wait_for_message("g: classic, Stable, 1 member")
+        self.assertEqual(watch.process.returncode, 0)
+
+    def test_findings(self):
+        result = self.bscope("findings")
+        self.assertEqual(result.returncode, 3, result.stderr)
+        self.assertNotIn("lists no groups", result.stdout)
 
 
 if __name__ == "__main__":

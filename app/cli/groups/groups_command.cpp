@@ -212,7 +212,8 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
         const auto passed = std::chrono::steady_clock::now() - began;
         watched.print(*snapshot);
         if (snapshot->cluster.isWatching && !snapshot->files.isReading) {
-            watched.printLiveStatus(wanted.poll, passed > kSilence);
+            const ClusterStatus& status = snapshot->cluster;
+            watched.printLiveStatus(wanted.poll, passed > kSilence && status.isObserved && status.listProblem.empty());
         }
         const bool isReadingPast = snapshot->files.isReading || snapshot->cluster.isCatchingUp;
         const bool isOver = duration && passed >= *duration && !isReadingPast;
@@ -224,6 +225,9 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
     investigation.run(done);
     if (const auto problem = source->problem()) {
         return cluster.fail(context, *problem);
+    }
+    if (investigation.snapshot()->cluster.isUnobservable()) {
+        return context.fail(kNoAnswer, "no group could be observed: " + investigation.snapshot()->cluster.listProblem);
     }
     if (investigation.snapshot()->cluster.isCatchingUp) {
         context.remark("bscope: the watch ended before all earlier records were read");

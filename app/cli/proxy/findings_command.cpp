@@ -182,6 +182,9 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
 
 // Returns the exit status.
 int reportUnread(const CommandContext& context, const InvestigationSnapshot& snapshot) {
+    if (snapshot.cluster.isUnobservable()) {
+        return context.fail(kNoAnswer, "no group could be observed: " + snapshot.cluster.listProblem);
+    }
     const std::string missing = snapshot.cluster.isCatchingUp ? "interrupted" : snapshot.cluster.missingPast;
     if (!missing.empty()) {
         return context.fail(kDataError,

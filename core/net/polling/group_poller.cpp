@@ -17,9 +17,7 @@ namespace brokerscope {
 namespace {
 
 constexpr std::int64_t kTroublePauseMs = 100;
-constexpr std::int64_t kNoTopicMs = 1000;      // __consumer_offsets is made with the first group
-constexpr std::int64_t kLongTroubleMs = 1000;  // of a coordinator: told from then on
-constexpr std::int64_t kStalledBlindMs = 5000;
+constexpr std::int64_t kNoTopicMs = 1000;  // __consumer_offsets is made with the first group
 constexpr std::array<std::string_view, 4> kCalmStates{"Stable", "Empty", "Dead", ""};
 
 }  // namespace
@@ -121,6 +119,16 @@ FlowSteps GroupPoller::answered(std::uint64_t id, const AnsweredResult& result, 
         takeAnswer(asked, **result);
     }
     return advance();
+}
+
+std::string GroupPoller::problem() const {
+    if (!m_options.groups.empty() && areDescribed(m_groups, m_options.groups)) {
+        return {};
+    }
+    if (!m_metadataProblem.empty()) {
+        return m_metadataProblem;
+    }
+    return m_links.problem(m_nowNs);
 }
 
 void GroupPoller::takeAnswer(const Asked& asked, const Exchange& exchange) {
@@ -259,13 +267,13 @@ void GroupPoller::cannotAskMetadata(const std::string& why) {
     m_links.skipMetadataBroker();
     const bool isEachAsked = ++m_metadataRefusals >= m_links.addressCount();
     m_metadataDueNs = m_nowNs + (isEachAsked ? m_options.calmMs : kTroublePauseMs) * kMsInNs;
-    if (isEachAsked && !std::exchange(m_isUnserved, true)) {
+    if (isEachAsked && std::exchange(m_metadataProblem, why).empty()) {
         m_news.emplace_back(GroupsNotAsked{.why = why, .isLasting = true});
     }
 }
 
 void GroupPoller::metadataAnswered(const Exchange& exchange) {
-    m_isUnserved = false;
+    m_metadataProblem.clear();
     m_metadataRefusals = 0;
     const ClusterSnapshot snapshot =
         snapshotFromMetadata(bodyOf(responseTree(m_context.registry, exchange, m_context.choice, m_context.limits)));
@@ -347,6 +355,7 @@ void GroupPoller::cannotList(const Endpoint& broker, const std::string& why) {
 }
 
 void GroupPoller::tellListBlind(Link& link, const std::string& why) {
+    link.setProblem(why, m_nowNs);
     if (m_options.groups.empty() && !std::exchange(link.isListBlind, true)) {
         m_news.emplace_back(GroupsNotAsked{.why = why});
     }
@@ -469,6 +478,7 @@ void GroupPoller::listAnswered(const Asked& asked, const Exchange& exchange) {
     }
     link.listAtNs = m_nowNs + m_options.listIntervalMs(list.groups.size()) * kMsInNs;
     link.listTroubleSinceNs = -1;
+    link.problem.clear();
     link.isListBlind = false;
     link.hasListed = true;
     m_hasListedAny = m_hasListedAny || !list.groups.empty();
@@ -492,18 +502,9 @@ void GroupPoller::listAnswered(const Asked& asked, const Exchange& exchange) {
     takeUnlisted(m_groups, asked.broker, here, m_options, m_nowNs);
 }
 
-// The mean size of a description moves by the share of the groups that a response has.
-void GroupPoller::limitDescribeRate(std::size_t groups, std::uint64_t bytes) {
-    if (groups > 0 && m_maxGroupsPerSecond > 0 && m_options.maxGroupBytesPerSecond > 0) {
-        const auto weight = static_cast<double>(m_bytesPerGroup > 0 ? m_groups.size() : groups);
-        m_bytesPerGroup += (static_cast<double>(bytes) - m_bytesPerGroup * static_cast<double>(groups)) / weight;
-        const std::int64_t rate = m_options.maxGroupBytesPerSecond / (1 + static_cast<std::int64_t>(m_bytesPerGroup));
-        m_options.maxGroupsPerSecond = std::clamp<std::int64_t>(rate, 1, m_maxGroupsPerSecond);
-    }
-}
-
 void GroupPoller::describeAnswered(const Asked& asked, const Exchange& exchange) {
-    limitDescribeRate(asked.groups.size(), exchange.responseBytes());
+    m_options.maxGroupsPerSecond =
+        m_describeRate.update(asked.groups.size(), exchange.responseBytes(), m_groups.size());
     std::set<std::string> left(asked.groups.begin(), asked.groups.end());
     for (const DescribedState& told :
          describedGroups(m_context.registry, exchange, m_context.choice, m_context.limits)) {
@@ -582,6 +583,7 @@ void GroupPoller::answerIsMalformed(const Asked& asked, const std::string& why) 
 
 void GroupPoller::linkFailed(const Endpoint& broker, const TransportError& error) {
     m_links.failed(broker, m_nowNs);
+    m_links[broker].setProblem(error.error.text(), m_nowNs);
     if (m_options.reportsBrokers) {
         m_news.emplace_back(GroupsNotAsked{.why = error.error.text(), .broker = broker});
     }

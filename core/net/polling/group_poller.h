@@ -3,6 +3,7 @@
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/net/cluster/flow.h"
 #include "core/net/cluster/group_requests.h"
+#include "core/net/polling/describe_rate.h"
 #include "core/net/polling/group_poll_news.h"
 #include "core/net/polling/group_poll_options.h"
 #include "core/net/polling/poll_links.h"
@@ -63,6 +64,8 @@ public:
 
     // In the order in which they came. Their `wallMs` is not set.
     std::vector<GroupPollNews> takeNews() { return std::exchange(m_news, {}); }
+    // Why wanted groups may be missing from the news at present; empty: none is.
+    std::string problem() const;
     std::uint64_t requests() const { return m_lastId; }  // since the start
 
 private:
@@ -96,7 +99,6 @@ private:
     void takeAnswer(const Asked& asked, const Exchange& exchange);
     void metadataAnswered(const Exchange& exchange);
     void offsetsTopicListed(const TopicInfo* topic);
-    void limitDescribeRate(std::size_t groups, std::uint64_t bytes);
     void listAnswered(const Asked& asked, const Exchange& exchange);
     void coordinatorsAnswered(const Asked& asked, const Exchange& exchange);
     void describeAnswered(const Asked& asked, const Exchange& exchange);
@@ -132,14 +134,13 @@ private:
     std::int64_t m_stallLookNs = 0;        // when brokers are next asked about one that is stalled
     std::int64_t m_offsetsTopicDueNs = 0;  // Metadata omits it until then
     DenialBackoff m_offsetsTopicDenials;
-    std::int64_t m_maxGroupsPerSecond = m_options.maxGroupsPerSecond;  // whatever their size
-    double m_bytesPerGroup = 0;
+    DescribeRate m_describeRate{m_options.maxGroupsPerSecond, m_options.maxGroupBytesPerSecond};
     bool m_hasListedAny = false;  // a list had a group
     std::string m_listProblem;    // why a broker will not list; empty: none is known
     bool m_hasOffsetsTopic = false;
     bool m_isTopicMissing = false;  // __consumer_offsets is not there: a look-up would make it
     bool m_isLost = false;          // reported that no broker can be reached
-    bool m_isUnserved = false;      // reported that none gives metadata
+    std::string m_metadataProblem;  // why none gives metadata; empty: one does
 };
 
 }  // namespace brokerscope

@@ -12,6 +12,12 @@ std::optional<std::int64_t> PollLink::waitingSinceNs() const {
     return sinceNs;
 }
 
+void PollLink::setProblem(const std::string& why, std::int64_t nowNs) {
+    if (std::exchange(problem, why).empty()) {
+        problemSinceNs = nowNs;
+    }
+}
+
 void PollLinks::setBrokers(const std::vector<BrokerInfo>& brokers) {
     for (auto& [broker, link] : m_links) {
         link.isInCluster = false;
@@ -38,6 +44,24 @@ void PollLinks::failed(const Endpoint& broker, std::int64_t nowNs) {
     if (inTurn() == broker) {
         ++m_metadataAt;
     }
+}
+
+// Until metadata has named the brokers, every address counts.
+std::string PollLinks::problem(std::int64_t nowNs) const {
+    constexpr std::int64_t kNsPerMs = 1'000'000;
+    const bool areKnown = std::ranges::any_of(m_links, [](const auto& entry) { return entry.second.isInCluster; });
+    for (const auto& [broker, link] : m_links) {
+        if (areKnown && !link.isInCluster) {
+            continue;
+        }
+        if (!link.problem.empty() && nowNs - link.problemSinceNs >= kLongTroubleMs * kNsPerMs) {
+            return link.problem;
+        }
+        if (nowNs - link.waitingSinceNs().value_or(nowNs) >= kStalledBlindMs * kNsPerMs) {
+            return broker.toString() + " is not responding";
+        }
+    }
+    return {};
 }
 
 bool PollLinks::isAnyReady() const {

@@ -7,9 +7,14 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace brokerscope {
+
+// For how long a broker may fail, or hang, before a poll reports that.
+inline constexpr std::int64_t kLongTroubleMs = 1000;
+inline constexpr std::int64_t kStalledBlindMs = 5000;
 
 // What a poll of groups knows of its connection to one broker. Times are steady-clock ns.
 struct PollLink {
@@ -23,11 +28,14 @@ struct PollLink {
     ReconnectBackoff backoff;
     std::int64_t listAtNs = 0;
     bool isInCluster = false;
-    bool lacksConfigs = false;             // of groups
-    bool hasListed = false;                // its groups, at least once
-    bool isListBlind = false;              // reported that it does not list its groups
+    bool lacksConfigs = false;  // of groups
+    bool hasListed = false;     // its groups, at least once
+    bool isListBlind = false;   // reported that it does not list its groups
+    std::string problem;        // why its groups are not listed; empty: none is known
+    std::int64_t problemSinceNs = 0;
     std::int64_t listTroubleSinceNs = -1;  // it is not ready to list them since then; -1: no such trouble
 
+    void setProblem(const std::string& why, std::int64_t nowNs);
     // Since when the oldest response, or the connection, is awaited; nothing: none is.
     std::optional<std::int64_t> waitingSinceNs() const;
     bool isStalled(std::int64_t nowNs) const { return nowNs - waitingSinceNs().value_or(nowNs) >= kStalledAfterNs; }
@@ -52,6 +60,8 @@ public:
     // The connection is lost, or could not be opened.
     void failed(const Endpoint& broker, std::int64_t nowNs);
 
+    // Why the groups of some broker have not been listed for a while; empty: there is no such broker.
+    std::string problem(std::int64_t nowNs) const;
     bool isAnyReady() const;
     bool haveAllListed() const;  // of the cluster
 

@@ -112,4 +112,11 @@ bool takeSessionErrors(PolledGroups& groups, const NodeRef& response, std::int64
     return hasSettings;
 }
 
+bool areDescribed(const PolledGroups& groups, const std::set<std::string>& names) {
+    return std::ranges::all_of(names, [&groups](const std::string& name) {
+        const auto group = groups.find(name);
+        return group != groups.end() && group->second.coordinator && !group->second.isBlind;
+    });
+}
+
 }  // namespace brokerscope

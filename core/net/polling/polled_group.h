@@ -62,4 +62,7 @@ std::vector<std::string> takeDueSessions(PolledGroups& groups, const Endpoint& c
 // of groups, so that each request for them is an error in its log.
 bool takeSessionErrors(PolledGroups& groups, const NodeRef& response, std::int64_t nowNs);
 
+// Whether each of these has a coordinator that can be asked about it.
+bool areDescribed(const PolledGroups& groups, const std::set<std::string>& names);
+
 }  // namespace brokerscope

@@ -233,6 +233,8 @@ GroupWatchStatus GroupWatch::status() const {
     GroupWatchStatus status = m_status;
     status.requests = m_poll->requests();
     status.lost = m_poll->lost();
+    status.listProblem = m_poll->listProblem();
+    status.isObserved = status.isObserved || status.isListed;
     status.recordsProblem = m_status.recordsProblem.empty() ? m_problems.text() : m_status.recordsProblem;
     return status;
 }
@@ -245,6 +247,8 @@ void GroupWatch::takePoll(const GroupPollNews& news, std::vector<GroupEvent>& ev
     const Exchange& exchange = *std::get<std::shared_ptr<const Exchange>>(news);
     m_sources.exchange(exchange, events);
     m_status.isListed = m_status.isListed || (exchange.apiKey == api_key::kListGroups && exchange.errors.isEmpty());
+    m_status.isObserved =
+        m_status.isObserved || (exchange.apiKey != api_key::kListGroups && exchange.apiKey != api_key::kMetadata);
     m_status.pollBytes += exchange.requestBytes() + exchange.responseBytes();
     if (exchange.apiKey == api_key::kListGroups && m_groupsListedNs < 0 && m_status.offsetsPartitions == 0 &&
         !listedGroups(m_registry, exchange, m_options.choice, {}).groups.empty()) {

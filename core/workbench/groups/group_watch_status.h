@@ -16,6 +16,8 @@ struct GroupWatchStatus {
     std::uint64_t records = 0;
     std::int32_t offsetsPartitions = 0;  // of __consumer_offsets; 0: not known yet
     bool isListed = false;               // a broker has listed its groups, even if it has none
+    bool isObserved = false;             // a broker has listed or described groups
+    std::string listProblem;             // see GroupPoller::problem()
     bool isTopicRefused = false;         // the user may not read it
     bool isCatchingUp = false;           // events are of the past: the present must not be folded yet
     std::string recordsProblem;          // why not all records are read; empty: they are, or are not wanted

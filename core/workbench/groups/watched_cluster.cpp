@@ -305,8 +305,11 @@ ClusterStatus WatchedCluster::status() {
     if (const std::optional<Error> failure = m_watch.problem()) {
         status.failure = failure->text();
     }
+    status.listProblem = watch.listProblem;
+    status.isObserved = watch.isObserved || watch.records > 0;
     status.isWatching = !watch.isCatchingUp && status.failure.empty();
-    status.isCurrent = status.isWatching && Clock::now() - m_caughtUp >= kDescribeTime;
+    status.isCurrent = status.isWatching && Clock::now() - m_caughtUp >= kDescribeTime &&
+                       (watch.isObserved || !watch.listProblem.empty());
     status.activity = activity(watch);
     status.bytesPerSecond = static_cast<std::uint64_t>(m_bytesPerSecond);
     status.notices = notices(watch);
@@ -334,6 +337,9 @@ std::vector<std::string> WatchedCluster::activity(const GroupWatchStatus& watch)
 
 std::vector<std::string> WatchedCluster::notices(const GroupWatchStatus& watch) const {
     std::vector<std::string> lines;
+    if (!watch.listProblem.empty()) {
+        lines.push_back("groups may be missing, because they cannot be listed: " + watch.listProblem);
+    }
     if (watch.lost > 0) {
         lines.emplace_back("some responses were dropped: they arrived faster than they could be processed");
     }

@@ -286,6 +286,9 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
     if (now.groups == before.groups && (now.isFinished || GroupAssessor::isOutdated(before, now))) {
         m_assessor.assess(*m_feed);
     }
+    if (now.cluster.listProblem != before.cluster.listProblem) {
+        updateShown();
+    }
     if (now.failure() != before.failure()) {
         showFailure(now.failure());
     }

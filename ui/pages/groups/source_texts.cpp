@@ -98,6 +98,9 @@ QString sourceNoticesText(const InvestigationFeed& feed) {
 }
 
 QString noGroupsText(const InvestigationFeed& feed, bool isListed, const QString& sources) {
+    if (const std::string& problem = feed.snapshot().cluster.listProblem; !problem.empty()) {
+        return SourceTexts::tr("The groups cannot be listed: %1").arg(visibleText(QString::fromStdString(problem)));
+    }
     if (!isListed) {
         return feed.isLive() ? SourceTexts::tr("Listing groups…") : SourceTexts::tr("Reading %1…").arg(sources);
     }
