@@ -102,7 +102,9 @@ void LogProbes::take(const Exchange& exchange) {
         } else if (result == results.end()) {
             log.problem = "the partition is missing from the response";
         } else if (const auto error = static_cast<std::int16_t>(integerField(result->second, "errorCode", 0))) {
-            log.problem = m_registry.errorName(error);
+            if (error != kRejectedLookupCode || isFetch || timestamp < 0) {
+                log.problem = m_registry.errorName(error);
+            }
             if (error == error_code::kTopicAuthorizationFailed) {
                 m_memory->logs[partition].deniedUntilMs = m_nowMs + kDeniedFetchPauseMs;
             }
@@ -110,6 +112,8 @@ void LogProbes::take(const Exchange& exchange) {
             takeFetch(partition, asked, result->second, integerField(request, "isolationLevel", 0) != 0);
         } else if (timestamp == kEarliestOffset) {
             log.start = integerField(result->second, "offset", -1);
+        } else if (timestamp == kEarliestLocalOffset) {
+            log.localStart = integerField(result->second, "offset", -1);
         } else if (timestamp >= 0 && exchange.apiVersion > 0) {
             log.lookups[timestamp] = {integerField(result->second, "offset", -1),
                                       std::max(timestamp, integerField(result->second, "timestamp", -1))};
@@ -157,7 +161,7 @@ void LogProbes::takeTransactions(const NodeRef& response) {
 std::optional<ProbeFetch> LogProbes::fetchAt(Log& log, std::int64_t offset, bool readsCommitted,
                                              std::uint64_t batchBytes) {
     const int attempts = log.attempts[offset];
-    if (!log.problem.empty() || attempts >= kMaxFetchAttempts) {
+    if (!log.problem.empty() || offset < log.localStart || attempts >= kMaxFetchAttempts) {
         return std::nullopt;
     }
     constexpr std::uint64_t kMarginBytes = 512;
@@ -191,6 +195,10 @@ std::optional<ProbeFetch> LogProbes::search(const PartitionOffsets& partition, P
                 found.heldOffset = stableEnd;  // that one offset is probably a marker
             }
             found.problem = log.problem;
+            if (offset < log.localStart) {
+                found.omission = "the record is in remote storage, and was not fetched";
+                return std::nullopt;
+            }
             return count < kMaxSearchFetches ? fetchAt(log, offset, offset < stableEnd, batchBytes) : std::nullopt;
         }
         const auto [scan, isNew] = log.scans.try_emplace(offset);
@@ -220,7 +228,7 @@ std::optional<ProbeFetch> LogProbes::nextFetch(const PartitionOffsets& partition
 std::optional<ProbeFetch> LogProbes::nextInspection(const CommitPlace& commit) {
     const auto& [topic, partition, offset] = commit;
     const Log& log = m_logs[{topic, partition}];
-    if (log.inspections.contains(offset) || !log.problem.empty() || offset < log.start ||
+    if (log.inspections.contains(offset) || !log.problem.empty() || offset < std::max(log.start, log.localStart) ||
         m_nowMs < m_memory->logs[{topic, partition}].deniedUntilMs) {
         return std::nullopt;
     }

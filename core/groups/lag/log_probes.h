@@ -100,6 +100,9 @@ public:
     std::optional<ProbeFetch> nextFetch(const PartitionOffsets& partition);
     // What the search for an odd record after that commit needs; nothing: it has ended.
     std::optional<ProbeFetch> nextInspection(const CommitPlace& commit);
+    bool hasLookup(const TopicAndPartition& partition, std::int64_t timeMs) {
+        return m_logs[partition].lookups.contains(timeMs);
+    }
     bool isHeldByTransaction(const PartitionOffsets& partition);
     // Sets `log` of the partitions that were probed. `omission` says why a search has not ended.
     void addLogs(GroupOffsets& group, const std::string& omission);
@@ -111,6 +114,7 @@ private:
     };
     struct Log {
         std::int64_t start = -1;
+        std::int64_t localStart = -1;                   // no earlier record is fetched
         std::map<std::int64_t, Lookup> lookups = {};    // by time
         std::map<std::int64_t, int> attempts = {};      // to fetch, by offset
         std::map<std::int64_t, RecordScan> scans = {};  // by offset, since the latest Fetch

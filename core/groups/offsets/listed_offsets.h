@@ -11,6 +11,13 @@ namespace brokerscope {
 // Which offsets a ListOffsets asks for: a timestamp in ms since 1970, or one of these.
 inline constexpr std::int64_t kLatestOffset = -1;
 inline constexpr std::int64_t kEarliestOffset = -2;
+inline constexpr std::int64_t kEarliestLocalOffset = -4;  // earlier records are only in remote storage (KIP-405)
+
+// On a tiered topic, each look-up by time is a task of the broker's remote reader, which all consumers share. Its queue
+// holds 100 by default, and a look-up that does not fit gets UNKNOWN_SERVER_ERROR. A broker handles one request of a
+// connection at a time, so it is enough to limit each request.
+inline constexpr std::size_t kMaxLookupsByTime = 32;
+inline constexpr std::int16_t kRejectedLookupCode = -1;
 
 struct ListedOffset {
     std::int16_t errorCode = 0;

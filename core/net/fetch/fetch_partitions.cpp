@@ -1,6 +1,7 @@
 #include "core/net/fetch/fetch_partitions.h"
 
 #include "core/base/saturated.h"
+#include "core/groups/offsets/listed_offsets.h"
 #include "core/schema/definitions/error_codes.h"
 
 #include <algorithm>
@@ -391,9 +392,11 @@ void FetchPartitions::answered(const Endpoint& broker, bool hasRecords, std::int
 
 void FetchPartitions::refuse(FetchPartition& partition, std::int16_t code, std::int64_t sinceNs) {
     const bool isOutOfRange = code == error_code::kOffsetOutOfRange;
+    const bool isRejectedLookup = code == kRejectedLookupCode && partition.phase == FetchPhase::StartWanted &&
+                                  m_options.from == FetchFrom::Timestamp;
     if (isOutOfRange && !partition.isAtReplica) {
         outOfRange(partition);
-    } else if (isOutOfRange || isRetriable(code)) {
+    } else if (isOutOfRange || isRejectedLookup || isRetriable(code)) {
         trouble(partition, problemOf(code), sinceNs);
     } else {
         fail(partition, problemOf(code));

@@ -246,6 +246,10 @@ void FetchPlanner::askOffsets(const Endpoint& broker, Link& link, Question quest
         return;
     }
     const bool isByTime = m_options.from == FetchFrom::Timestamp && !isAdded;
+    if (isByTime && !isEnd && wanted.size() > kMaxLookupsByTime) {
+        wanted.resize(kMaxLookupsByTime);
+        partitions.resize(kMaxLookupsByTime);
+    }
     const std::int64_t start = isByTime ? m_options.value : kEarliestOffset;
     const std::int16_t version = versionOf(link, api_key::kListOffsets);
     ask({question, broker, version, m_nowNs, std::move(partitions)}, api_key::kListOffsets,

@@ -11,6 +11,9 @@ namespace {
 constexpr std::uint64_t kMaxCheapBatchBytes = 65'536;
 constexpr std::size_t kMaxDescribedTransactions = 500;  // of each coordinator
 constexpr std::int64_t kHiddenTransactionsPauseMs = 300'000;
+constexpr int kEarliestLocalSince = 8;  // of ListOffsets; Apache Kafka has no tiered storage without it
+constexpr int kMaxLookupRounds = 3;
+constexpr std::int64_t kLookupRetryNs = 500'000'000;  // times the number of rounds so far
 
 Result<ValueDraft> bodyWithTexts(const FlowContext& context, std::int16_t apiKey, int version, std::string_view field,
                                  const std::vector<std::string>& texts) {
@@ -36,6 +39,10 @@ void LogProbeFlow::planRound() {
     if (!std::exchange(m_hasPlannedLookups, true)) {
         selectPartitions();
         planLookups();
+        planLookupsByTime();
+    }
+    if (std::exchange(m_hasRejection, false) && m_lookupRounds < kMaxLookupRounds && !m_probing.isLate()) {
+        pause(m_lookupRounds * kLookupRetryNs, [this] { planLookupsByTime(); });
     }
     if (!isWaiting() && !m_hasPlannedTransactions && m_options.mayFetch && !m_probing.isLate()) {
         planFetches();
@@ -90,34 +97,71 @@ void LogProbeFlow::selectPartitions() {
     }
 }
 
-// A partition may appear only once in a request.
 void LogProbeFlow::planLookups() {
-    std::map<std::pair<std::int32_t, TopicAndPartition>, std::set<std::int64_t>> timestamps;  // with the leader
+    std::map<std::int32_t, OffsetsWanted> starts;  // by leader
+    std::map<std::int32_t, OffsetsWanted> localStarts;
+    std::set<TopicAndPartition> mayBeFetched;
     std::size_t count = 0;
     for (const Probed& one : m_partitions) {
-        std::set<std::int64_t>& wanted =
-            timestamps[{one.offsets->leader, {one.offsets->topic, one.offsets->partition}}];
-        wanted.insert(kEarliestOffset);
-        if (count < m_options.maxLookups && one.offsets->logEnd > 0) {
-            const std::size_t before = wanted.size();
-            wanted.insert(one.pastTimes->begin(), one.pastTimes->end());
-            count += wanted.size() - before;
+        const PartitionOffsets& offsets = *one.offsets;
+        const TopicAndPartition place{offsets.topic, offsets.partition};
+        const auto [times, isNew] = m_times.try_emplace({offsets.leader, place});
+        if (isNew) {
+            starts[offsets.leader][offsets.topic].push_back({offsets.partition});
+        }
+        // Before the starts are known, this asks for a superset of what is fetched later.
+        if (m_options.mayFetch && nextFetch(one) && mayBeFetched.insert(place).second) {
+            localStarts[offsets.leader][offsets.topic].push_back({offsets.partition});
+        }
+        if (count < m_options.maxLookups && offsets.logEnd > 0) {
+            const std::size_t before = times->second.size();
+            times->second.insert(one.pastTimes->begin(), one.pastTimes->end());
+            count += times->second.size() - before;
         }
     }
-    std::map<std::pair<std::int32_t, std::size_t>, OffsetsWanted> requests;  // by leader and number
-    for (const auto& [place, wanted] : timestamps) {
-        const auto& [topic, partition] = place.second;
-        std::size_t number = 0;
-        for (const std::int64_t timestamp : wanted) {
-            requests[{place.first, number++}][topic].push_back({.partition = partition, .timestamp = timestamp});
+    for (auto& [leader, wanted] : starts) {
+        listOffsets(leader, std::move(wanted), kEarliestOffset);
+    }
+    for (auto& [leader, wanted] : localStarts) {
+        listOffsets(leader, std::move(wanted), kEarliestLocalOffset);
+    }
+}
+
+// A partition may appear only once in a request.
+void LogProbeFlow::planLookupsByTime() {
+    ++m_lookupRounds;
+    std::map<std::pair<std::int32_t, std::size_t>, std::pair<OffsetsWanted, std::size_t>>
+        requests;  // by leader and turn
+    for (const auto& [place, times] : m_times) {
+        const auto& [leader, partition] = place;
+        std::size_t turn = 0;
+        for (const std::int64_t timeMs : times) {
+            if (m_probes.hasLookup(partition, timeMs)) {
+                continue;
+            }
+            auto& [wanted, size] = requests[{leader, turn++}];
+            wanted[partition.first].push_back({.partition = partition.second, .timestamp = timeMs});
+            if (++size % kMaxLookupsByTime == 0) {
+                listOffsets(leader, std::exchange(wanted, {}), kEarliestOffset);
+            }
         }
     }
-    for (auto& [key, lookups] : requests) {
-        addProbe(m_leaders.at(key.first), api_key::kListOffsets, [this, wanted = std::move(lookups)](int version) {
-            return listOffsetsBody(m_context.registry, version, m_context.choice, IsolationLevel::ReadUncommitted,
-                                   wanted, kEarliestOffset, m_probing.timeoutMs);
-        });
+    for (auto& [key, request] : requests) {
+        if (!request.first.empty()) {
+            listOffsets(key.first, std::move(request.first), kEarliestOffset);
+        }
     }
+}
+
+void LogProbeFlow::listOffsets(std::int32_t leader, OffsetsWanted wanted, std::int64_t timestamp) {
+    const auto body = [this, wanted = std::move(wanted), timestamp](int version) -> Result<ValueDraft> {
+        if (timestamp == kEarliestLocalOffset && version < kEarliestLocalSince) {
+            return failure(MessageId::NoCommonVersion);
+        }
+        return listOffsetsBody(m_context.registry, version, m_context.choice, IsolationLevel::ReadUncommitted, wanted,
+                               timestamp, m_probing.timeoutMs);
+    };
+    addProbe(m_leaders.at(leader), api_key::kListOffsets, body, timestamp == kEarliestLocalOffset);
 }
 
 // The oldest unread record comes first.
@@ -184,12 +228,17 @@ void LogProbeFlow::describeTransactions(const Endpoint& coordinator, const Excha
     }
 }
 
-void LogProbeFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody) {
+void LogProbeFlow::addProbe(const Endpoint& broker, std::int16_t apiKey, MakeBody makeBody, bool mayBeUnsupported) {
+    const auto fail = [this, broker, mayBeUnsupported](const TransportError& error, bool isOfBody) {
+        if (!isOfBody || !mayBeUnsupported) {
+            giveUp(broker, error.text());
+        }
+    };
     probe({.broker = broker,
            .apiKey = apiKey,
            .body = std::move(makeBody),
            .take = std::bind_front(&LogProbeFlow::take, this, broker),
-           .fail = [this, broker](const TransportError& error, bool) { giveUp(broker, error.text()); }});
+           .fail = fail});
 }
 
 void LogProbeFlow::take(const Endpoint& broker, const Exchange& exchange) {
@@ -198,6 +247,9 @@ void LogProbeFlow::take(const Endpoint& broker, const Exchange& exchange) {
     } else {
         m_fetchedBytes += exchange.apiKey == api_key::kFetch ? exchange.responseBytes() : 0;
         m_probes.take(exchange);
+        m_hasRejection = m_hasRejection ||
+                         (exchange.apiKey == api_key::kListOffsets &&
+                          std::ranges::contains(exchange.errors.findings, kRejectedLookupCode, &ErrorFinding::code));
     }
 }
 

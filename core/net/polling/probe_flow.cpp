@@ -8,7 +8,7 @@ namespace brokerscope {
 
 void ProbeFlow::idle() {
     planRound();
-    if (isWaiting()) {
+    if (!awaitedBrokers().empty()) {
         watchForStall([this] { checkForStall(); });
     }
 }

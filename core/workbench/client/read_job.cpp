@@ -255,7 +255,7 @@ bool ReadJob::isRetriable(const ReadItem& item, std::int16_t code) const {
         return false;
     }
     const ErrorCodeInfo* info = m_session.registry().errorCode(code);
-    return info != nullptr && info->retriable;
+    return (info != nullptr && info->retriable) || code == m_plan.retriableCode;
 }
 
 // Waiting does not help where no advertised address works. Until one is known to, all are tried to find that out.

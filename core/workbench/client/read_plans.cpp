@@ -114,6 +114,10 @@ ReadPlan offsetsPlan(const std::vector<PartitionKey>& partitions, std::int64_t t
     } else if (timestamp >= 0) {
         plan.minVersion = kOffsetsByTimeSince;
     }
+    if (timestamp >= 0 || timestamp == kMaxTimestampOffset) {
+        plan.maxItems = kMaxLookupsByTime;
+        plan.retriableCode = kRejectedLookupCode;
+    }
     return plan;
 }
 

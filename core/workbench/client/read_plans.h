@@ -56,7 +56,8 @@ struct ReadPlan {
     bool (*takesLists)(int version) = nullptr;
     std::int16_t minVersion = 0;
     std::int16_t maxVersion = INT16_MAX;
-    bool mayChange = false;  // as in SendRequest
+    bool mayChange = false;          // as in SendRequest
+    std::int16_t retriableCode = 0;  // beside those that Kafka marks as retriable
 };
 
 ReadPlan topicsPlan(const std::vector<std::string>& topics);
