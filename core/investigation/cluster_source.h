@@ -23,6 +23,7 @@ struct PastRecordsStatus {
     std::int32_t partitions = 0;
     std::map<std::int32_t, std::int64_t> commitsSinceMs = {};  // by partition, as in ClusterStatus
     std::set<std::int32_t> wholePartitions = {};               // of which all is read
+    bool isThrottled = false;  // a throttled response has ended all reading of records, until it is requested
 
     bool lacksPastOf(const std::string& group) const;
     bool operator==(const PastRecordsStatus&) const = default;

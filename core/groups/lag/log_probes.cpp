@@ -88,6 +88,7 @@ void LogProbes::take(const Exchange& exchange) {
     if (integerField(request, "minBytes", 0) > 0) {
         return;  // a topic is being read
     }
+    const bool isThrottled = isFetch && exchange.throttleMs > 0;  // the broker then leaves out the partitions
     const NodeRef response = bodyOf(responseTree(m_registry, exchange, m_choice, m_limits));
     const auto results = partitionNodes(response, isFetch ? "responses" : "topics");
     for (const auto& [partition, asked] : partitionNodes(request, "topics")) {
@@ -97,6 +98,9 @@ void LogProbes::take(const Exchange& exchange) {
         }
         Log& log = m_logs[partition];
         const auto result = results.find(partition);
+        if (isThrottled && result == results.end()) {
+            continue;
+        }
         if (integerField(asked, "partitionMaxBytes", 0) == kInspectionBytes) {
             takeInspection(log, asked, result != results.end() ? result->second : NodeRef());
         } else if (result == results.end()) {

@@ -46,6 +46,7 @@ struct LogProbeOptions {
     std::size_t maxOtherRecords = 0;         // if no more partitions than this have lag, theirs are fetched too
     std::set<CommitPlace> inspections = {};  // see LagNeeds
     bool mayFetch = true;
+    bool isThrottled = false;  // not even records of __consumer_offsets are fetched
     std::shared_ptr<ProbeMemory> memory = std::make_shared<ProbeMemory>();
 };
 

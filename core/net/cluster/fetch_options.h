@@ -43,6 +43,7 @@ struct FetchOptions {
     // With `follow`: each partition gives an empty chunk once it is read to its end, at the start and after a problem.
     bool reportsCatchUp = false;
     std::optional<std::int64_t> endOffset = {};  // each partition ends before it at the latest, also with `follow`
+    std::int64_t maxBytesPerSecond = 0;          // of all brokers together; 0: there is no limit
 };
 
 }  // namespace brokerscope

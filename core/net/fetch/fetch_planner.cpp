@@ -24,6 +24,7 @@ constexpr std::int64_t kStalledMetadataAgeNs = 500'000'000;
 constexpr int kUnknownTopicAnswers = 3;
 constexpr std::int64_t kQuickResponseNs = 1'000'000'000;
 constexpr std::int64_t kNsInMs = 1'000'000;
+constexpr std::int64_t kNsInSecond = 1'000'000'000;
 
 }  // namespace
 
@@ -289,6 +290,10 @@ void FetchPlanner::askFetch(const Endpoint& broker, Link& link) {
         wakeAt(link.fetchedNs + m_followIntervalNs);
         return;
     }
+    if (m_nowNs < m_fetchNotBeforeNs) {
+        wakeAt(m_fetchNotBeforeNs);
+        return;
+    }
     link.fetchedNs = m_nowNs;
     const std::int16_t version = versionOf(link, api_key::kFetch);
     if (version < kFetchIsolationSince && m_options.isolation == IsolationLevel::ReadCommitted) {
@@ -552,6 +557,10 @@ void FetchPlanner::fetchAnswered(const Asked& asked, const Exchange& exchange) {
         } else {
             m_partitions.refuse(*partition, data.errorCode, asked.sentNs);
         }
+    }
+    if (hasRecords && m_options.maxBytesPerSecond > 0) {
+        const std::int64_t costNs = std::ssize(*exchange.response) * kNsInSecond / m_options.maxBytesPerSecond;
+        m_fetchNotBeforeNs = std::max(m_fetchNotBeforeNs, asked.sentNs) + costNs;
     }
     if (hasRecords && m_nowNs - asked.sentNs < kQuickResponseNs) {
         link.maxBytes = std::min<std::int64_t>(2 * link.maxBytes, m_options.maxBytes);

@@ -130,7 +130,8 @@ private:
     std::int64_t m_startNs = 0;
     std::int64_t m_wakeNs = 0;  // of the last Wake
     std::int64_t m_followIntervalNs = 0;
-    int m_unknownTopic = 0;  // responses in a row
+    std::int64_t m_fetchNotBeforeNs = 0;  // for FetchOptions::maxBytesPerSecond
+    int m_unknownTopic = 0;               // responses in a row
     bool m_hasRoom = true;
     bool m_isStopped = false;
     bool m_isOver = false;

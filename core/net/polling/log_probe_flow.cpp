@@ -28,7 +28,7 @@ Result<ValueDraft> bodyWithTexts(const FlowContext& context, std::int16_t apiKey
 
 LogProbeFlow::LogProbeFlow(ProbeContext context, LogProbeOptions options, std::vector<GroupOffsets> groups,
                            std::map<std::int32_t, Endpoint> leaders, std::int64_t nowMs)
-    : ProbeFlow(std::move(context))
+    : ProbeFlow(std::move(context), options)
     , m_options(std::move(options))
     , m_groups(std::move(groups))
     , m_leaders(std::move(leaders))
@@ -44,7 +44,7 @@ void LogProbeFlow::planRound() {
     if (std::exchange(m_hasRejection, false) && m_lookupRounds < kMaxLookupRounds && !m_probing.isLate()) {
         pause(m_lookupRounds * kLookupRetryNs, [this] { planLookupsByTime(); });
     }
-    if (!isWaiting() && !m_hasPlannedTransactions && m_options.mayFetch && !m_probing.isLate()) {
+    if (!isWaiting() && !m_hasPlannedTransactions && m_options.mayFetch && !m_probing.isLate() && !isThrottled()) {
         planFetches();
     }
     if (!isWaiting() && !std::exchange(m_hasPlannedTransactions, true)) {
@@ -66,6 +66,9 @@ void LogProbeFlow::stalled() {
 std::string LogProbeFlow::omission() const {
     if (!m_options.mayFetch) {
         return "reading records is turned off";
+    }
+    if (isThrottled()) {
+        return "the record was not fetched, because a broker throttles this client";
     }
     return m_probing.isLate() ? "the record was not fetched within half of the timeout"
                               : "the record was not fetched, to save traffic";

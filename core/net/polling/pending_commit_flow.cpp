@@ -20,7 +20,7 @@ constexpr int kMinStableOffsetVersion = 2;  // of ListOffsets (KIP-98)
 
 PendingCommitFlow::PendingCommitFlow(ProbeContext context, const LogProbeOptions& options,
                                      const std::vector<GroupOffsets>& groups, std::int64_t nowMs)
-    : ProbeFlow(std::move(context))
+    : ProbeFlow(std::move(context), options)
     , m_memory(options.memory)
     , m_maxBytes(std::max(options.maxBytes, kMinPendingCommitBytes))
     , m_nowMs(nowMs) {
@@ -104,7 +104,7 @@ void PendingCommitFlow::planFetches() {
     int count = 0;
     const auto planPartition = [&](const Endpoint& leader, std::int32_t partition) {
         for (const std::int64_t offset : m_memory->commits.wantedBatches(partition)) {
-            if (count == kMaxBatchesPerRound || bytes() >= m_maxBytes || m_probing.isLate()) {
+            if (count == kMaxBatchesPerRound || bytes() >= m_maxBytes || m_probing.isLate() || isThrottled()) {
                 return;
             }
             if (!m_fetched.insert({partition, offset}).second) {

@@ -28,6 +28,10 @@ void ProbeFlow::probe(Request probed) {
         probed.maxVersion = kOffsetFetchNamesUntil;
     }
     probed.mayFallBack = false;
+    probed.take = [this, take = std::move(probed.take)](const Exchange& exchange) {
+        m_isThrottled = m_isThrottled || exchange.throttleMs > 0;
+        take(exchange);
+    };
     request(std::move(probed));
 }
 

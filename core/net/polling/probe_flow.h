@@ -18,7 +18,8 @@ struct ProbeContext {
 // The base of the flows that look into logs after a reading of the lag. They can do without any of their responses.
 class ProbeFlow : public RequestFlow {
 protected:
-    explicit ProbeFlow(ProbeContext context) : RequestFlow(context.flow), m_probing(std::move(context)) {}
+    ProbeFlow(ProbeContext context, const LogProbeOptions& options)
+        : RequestFlow(context.flow), m_probing(std::move(context)), m_isThrottled(options.isThrottled) {}
 
     // Called when all earlier requests are over. It sends those that do not depend on each other; none: it is done.
     virtual void planRound() = 0;
@@ -30,12 +31,16 @@ protected:
     // All fetches have the same isolation level, and there is at least one.
     Result<ValueDraft> probeFetchBody(int version, const std::map<TopicAndPartition, ProbeFetch>& fetches) const;
 
+    bool isThrottled() const { return m_isThrottled; }  // nothing more is to be fetched
+
     const ProbeContext m_probing;
 
 private:
     void begin() override {}
     void idle() override;
     void checkForStall();
+
+    bool m_isThrottled;
 };
 
 }  // namespace brokerscope

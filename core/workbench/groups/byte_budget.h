@@ -22,6 +22,8 @@ public:
     // Unless the connection is metered, the window has these for __consumer_offsets instead.
     static constexpr std::uint64_t kUnmeteredPastBytes = std::uint64_t{64} << 20;
     static constexpr std::int64_t kUnmeteredRecordBytesPerSecond = 100'000;
+    // The rate at which those records are read, however much is left.
+    static constexpr std::int64_t kMaxBytesPerSecond = 2'000'000;
 
     // The Topics page reads all sizes at this interval, unless that would exceed a fifth of the rate.
     static constexpr std::chrono::seconds kSizesInterval{30};

@@ -356,7 +356,8 @@ void GroupWatch::noteMissingTopic(const TopicInfo* topic) {
     }
 }
 
-void GroupWatch::follow(std::map<std::int32_t, std::int64_t> starts, std::vector<GroupEvent>& events) {
+void GroupWatch::follow(std::map<std::int32_t, std::int64_t> starts, std::int64_t maxBytesPerSecond,
+                        std::vector<GroupEvent>& events) {
     for (const auto& [partition, offset] : m_followed) {
         if (!starts.contains(partition)) {
             m_problems.seen(partition);
@@ -366,6 +367,7 @@ void GroupWatch::follow(std::map<std::int32_t, std::int64_t> starts, std::vector
         }
     }
     m_followed = std::move(starts);
+    m_maxBytesPerSecond = maxBytesPerSecond;
     stopTail();
     followRecords();
 }
@@ -444,6 +446,7 @@ void GroupWatch::read(FetchOptions fetch) {
     }
     fetch.topic = kOffsetsTopic;
     fetch.isInternal = true;
+    fetch.maxBytesPerSecond = m_maxBytesPerSecond;
     fetch.follow = !m_status.isCatchingUp;
     if (fetch.follow) {
         fetch.reportsCatchUp = true;

@@ -71,7 +71,8 @@ public:
     bool isResuming() const;  // the polls after a gap wait for its records
 
     // With `defersRecords`. The partitions of __consumer_offsets to follow, each with the offset to begin at.
-    void follow(std::map<std::int32_t, std::int64_t> starts, std::vector<GroupEvent>& events);
+    void follow(std::map<std::int32_t, std::int64_t> starts, std::int64_t maxBytesPerSecond,
+                std::vector<GroupEvent>& events);
     // Records of a partition that is not followed yet. With `isFirst`, what it has said so far is forgotten.
     void takePast(const FetchPiece& chunk, bool isFirst, std::vector<GroupEvent>& events);
 
@@ -123,7 +124,8 @@ private:
     bool m_mayUseHash = true;                                         // to choose the partition of a pass
     std::map<std::string, GroupEvent> m_pastSessions;                 // by group, until its first record
     std::map<std::int32_t, std::int64_t> m_followed;
-    DenialBackoff m_denials;  // of reading the records
+    std::int64_t m_maxBytesPerSecond = 0;  // of those, as in FetchOptions
+    DenialBackoff m_denials;               // of reading the records
     std::chrono::steady_clock::time_point m_deniedUntil;
     std::int64_t m_groupsListedNs = -1;  // when a broker first listed a group; -1: none has
     bool m_mustHaveTopic = false;        // the latest Metadata request was sent after that

@@ -34,6 +34,18 @@ void HistoryReader::step(const InvestigationSnapshot& latest, const Demand& dema
     const GroupWatchStatus watch = m_watch.status();
     m_partitionCount = watch.offsetsPartitions;
     m_isWaiting = m_partitionCount == 0 && watch.recordsProblem.empty();
+    m_maxBytesPerSecond = demand.isRequested ? 0 : ByteBudget::kMaxBytesPerSecond;
+    if (!std::exchange(m_isThrottled, demand.isThrottled) && demand.isThrottled) {
+        stop();
+        for (auto& [index, partition] : m_partitions) {
+            partition.readFrom = -1;
+        }
+        m_listed.reset();
+        updateWatch(news);
+    }
+    if (m_isThrottled) {
+        return;
+    }
     if (std::exchange(m_isMetered, demand.isMetered) != demand.isMetered && !demand.isRequested) {
         stop();
         m_dropped.clear();
@@ -101,6 +113,7 @@ void HistoryReader::begin(const HistoryWishes& wished, ClusterNews& news) {
     fetch.isInternal = true;
     fetch.from = FetchFrom::Timestamp;
     fetch.value = m_sinceMs;
+    fetch.maxBytesPerSecond = m_maxBytesPerSecond;
     fetch.listsRanges = !m_listed || Clock::now() - *m_listed > kMaxListedAge;
     if (fetch.listsRanges) {
         m_starts.clear();
@@ -214,7 +227,7 @@ void HistoryReader::updateWatch(ClusterNews& news) {
             m_commitsSinceMs.erase(index);
         }
     }
-    m_watch.follow(std::move(starts), news.events);
+    m_watch.follow(std::move(starts), m_maxBytesPerSecond, news.events);
 }
 
 void HistoryReader::stop() {
@@ -236,10 +249,11 @@ std::uint64_t HistoryReader::bytesPerOffset() const {
 
 PastRecordsStatus HistoryReader::status() const {
     PastRecordsStatus status{.isDeferred = true,
-                             .isLoading = m_stream != nullptr || m_isWaiting,
+                             .isLoading = !m_isThrottled && (m_stream != nullptr || m_isWaiting),
                              .readBytes = m_bytes,
                              .partitions = m_partitionCount,
-                             .commitsSinceMs = m_commitsSinceMs};
+                             .commitsSinceMs = m_commitsSinceMs,
+                             .isThrottled = m_isThrottled};
     for (const auto& [index, partition] : m_partitions) {
         status.missingBytes += static_cast<std::uint64_t>(partition.missingOffsets()) * bytesPerOffset();
         if (partition.readFrom >= 0 && partition.missingOffsets() == 0) {

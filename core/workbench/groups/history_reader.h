@@ -19,6 +19,7 @@ public:
         bool isRequested = false;
         bool isMetered = true;
         std::uint64_t budgetBytes = 0;
+        bool isThrottled = false;  // nothing is read or followed
     };
 
     // `sinceMs` is since 1970.
@@ -72,7 +73,9 @@ private:
     std::set<std::int32_t> m_dropped;  // although they were preferred: only a selection brings them back
     bool m_isTooBusy = false;          // to follow all partitions
     bool m_isMetered = true;
-    bool m_isWaiting = true;  // for the watch to find the topic
+    bool m_isThrottled = false;
+    std::int64_t m_maxBytesPerSecond = 0;  // as in FetchOptions
+    bool m_isWaiting = true;               // for the watch to find the topic
 };
 
 }  // namespace brokerscope

@@ -117,6 +117,7 @@ void LagPoller::poll(const InvestigationSnapshot& latest, const GroupAttention& 
     LagQuery query(nowMs, {.maxBytes = std::clamp(m_budget.left(), kMinPollRecordBytes, kMaxPollRecordBytes),
                            .maxLookups = kMaxPollLookups,
                            .maxOtherRecords = readsAllAges ? kSmallClusterPartitions : 0,
+                           .isThrottled = m_isThrottled,
                            .memory = m_memory});
     for (const SharedTimeline& group : turn) {
         GroupState& state = m_groups[group->group];
@@ -282,7 +283,7 @@ bool LagPoller::observe(const InvestigationSnapshot& latest, const LagSurveyOpti
         return false;
     }
     const bool isDue = Clock::now() - m_polled >= (observed < kMaxObservation ? kObservationInterval : kInterval);
-    LagQuery query(nowMs, {.memory = m_memory});
+    LagQuery query(nowMs, {.isThrottled = m_isThrottled, .memory = m_memory});
     bool isOpen = options.observation.has_value();
     for (const SharedTimeline& group : existingGroups(latest)) {
         const GroupState& state = m_groups[group->group];
@@ -307,6 +308,7 @@ void LagPoller::probeGroups(const InvestigationSnapshot& latest, const std::vect
         nowMs, {.maxBytes = isDetailed ? kDetailedRecordBytes : std::max(m_budget.left() / 2, kMinSurveyRecordBytes),
                 .maxLookups = kMaxSurveyLookups,
                 .maxOtherRecords = mayBeSmall ? kSmallClusterPartitions : 0,
+                .isThrottled = m_isThrottled,
                 .memory = m_memory});
     for (const SharedTimeline& group : groups) {
         query.add(*group);

@@ -50,6 +50,7 @@ public:
     // Asks about all groups, and again about those whose verdict is open. True: that is done.
     bool readAll(const InvestigationSnapshot& latest, const LagSurveyOptions& options, std::int64_t nowMs,
                  ClusterNews& news);
+    void setThrottled(bool isThrottled) { m_isThrottled = isThrottled; }  // no record is fetched then
     // Adds a gap for each group whose lag is known.
     void stop(std::int64_t nowMs, ClusterNews& news);
 
@@ -89,6 +90,7 @@ private:
     const ByteBudget& m_budget;
     std::shared_ptr<ProbeMemory> m_memory = std::make_shared<ProbeMemory>();
     GroupAttention m_attention;
+    bool m_isThrottled = false;
     std::map<std::string, GroupState> m_groups;
 
     std::vector<std::string> m_asked;  // empty: no response is awaited

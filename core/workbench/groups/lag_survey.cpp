@@ -3,6 +3,7 @@
 #include "core/base/strings/counted.h"
 #include "core/investigation/investigation.h"
 #include "core/net/connection.h"
+#include "core/workbench/groups/first_throttle.h"
 #include "core/workbench/groups/history_reader.h"
 #include "core/workbench/groups/settings_reader.h"
 #include "core/workbench/groups/share_state_reader.h"
@@ -40,7 +41,12 @@ public:
         if (!news.events.empty()) {
             return news;
         }
-        if (m_settings.hasShareGroups()) {
+        m_throttle.update();
+        m_lag.setThrottled(m_throttle.hasOccurred());
+        if (m_throttle.hasOccurred()) {
+            m_shareState.stop();
+            news.status.shareStateProblem = "is not read";
+        } else if (m_settings.hasShareGroups()) {
             m_shareState.step(false, news);
             news.status.shareStateProblem = m_shareState.problem();
         }
@@ -79,7 +85,11 @@ public:
                 }
             }
         }
-        if (!m_historyProblem.empty()) {
+        m_throttle.update();
+        if (m_throttle.hasOccurred()) {
+            m_result.notices.push_back(m_throttle.text() + ": no more records were read, to spare applications that "
+                                                           "share its quota. bscope findings reads them all the same");
+        } else if (!m_historyProblem.empty()) {
             m_result.notices.push_back("The verdicts come from polling alone, without __consumer_offsets: " +
                                        m_historyProblem);
         } else if (lacksHistory) {
@@ -141,7 +151,8 @@ private:
         history.step(latest,
                      {.selected = m_options.isDetailed ? m_watched : std::set<std::string>(),
                       .wantsOthers = !m_options.isDetailed,
-                      .budgetBytes = m_budget.left() * 2 / 3},
+                      .budgetBytes = m_budget.left() * 2 / 3,
+                      .isThrottled = m_throttle.hasOccurred()},
                      news);
         PastRecordsStatus& progress = news.status.history;
         progress = history.status();
@@ -159,6 +170,7 @@ private:
     LagSurveyOptions m_options;
     std::vector<GroupEvent> m_surveyed;
     ByteBudget m_budget{ByteBudget::kCommandBytes};
+    FirstThrottle m_throttle{m_workbench.exchanges()};
     LagPoller m_lag;
     SettingsReader m_settings{m_workbench};
     ShareStateReader m_shareState{m_workbench, currentTime().wallMs - kSurveyedHistoryMs, false};

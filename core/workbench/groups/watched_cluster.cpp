@@ -34,6 +34,7 @@ WatchedCluster::WatchedCluster(Workbench& workbench, const SchemaRegistry& regis
     , m_paceMs(options.poll.calmMs)
     , m_recordsSinceMs(options.isReadingRecords ? options.recordsSinceMs.value_or(localTimeMs()) : -1)
     , m_wantsPast(options.recordsSinceMs.has_value())
+    , m_throttle(workbench.exchanges())
     , m_watch(workbench, registry, options, limits)
     , m_lag(workbench, registry, m_budget)
     , m_expiry(registry, workbench.exchanges(), limits)
@@ -55,7 +56,7 @@ void WatchedCluster::updateIdle(const GroupWatchStatus& watch) {
     }
     const Visibility visibility = m_visibility;
     std::int64_t paceMs = 0;
-    if (visibility != Visibility::Shown) {
+    if (visibility != Visibility::Shown || isThrottled()) {
         paceMs = hasAllRecords || visibility == Visibility::Minimized ? GroupPollOptions::kIdleMs : kIdlePollingOnlyMs;
     }
     if (m_idlePaceMs.exchange(paceMs) != paceMs) {
@@ -163,6 +164,8 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
     m_pausedMs = -1;  // the proxy's clients go on
     std::ranges::move(events, std::back_inserter(m_news.events));
     const GroupWatchStatus watch = m_watch.status();
+    m_throttle.update();
+    m_lag.setThrottled(isThrottled());
     updateIdle(watch);
     updateBudgets(watch);
     if (isAsking) {
@@ -170,7 +173,9 @@ ClusterNews WatchedCluster::next(const InvestigationSnapshot& latest, std::chron
         // A command that prints reports has no selection, and no list.
         const bool reportsAll = attention && latest.groups == nullptr;
         m_settings.step([&](const std::string& group) { return reportsAll || group == m_selected; }, m_news);
-        if (m_settings.hasShareGroups() && m_recordsSinceMs >= 0 && (attention || survey)) {
+        if (isThrottled()) {
+            m_shareState.stop();
+        } else if (m_settings.hasShareGroups() && m_recordsSinceMs >= 0 && (attention || survey)) {
             m_shareState.step(isIdle(), m_news);
         }
     }
@@ -227,13 +232,15 @@ void WatchedCluster::readHistory(const InvestigationSnapshot& latest, const Grou
     }
     const bool awaitsPresent = !attention.isMetered && !m_wantsAllHistory && latest.lags == nullptr &&
                                (latest.groups == nullptr || !latest.groups->empty());
-    if (!m_history || Clock::now() - m_began < (awaitsPresent ? kMaxWaitForPresent : kHistoryDelay)) {
+    if (!m_history ||
+        (!isThrottled() && Clock::now() - m_began < (awaitsPresent ? kMaxWaitForPresent : kHistoryDelay))) {
         return;
     }
     HistoryReader::Demand demand{.starred = attention.starred,
                                  .isRequested = m_wantsAllHistory,
                                  .isMetered = attention.isMetered,
-                                 .budgetBytes = attention.isMetered ? m_budget.left() : m_pastBudget.left()};
+                                 .budgetBytes = attention.isMetered ? m_budget.left() : m_pastBudget.left(),
+                                 .isThrottled = isThrottled()};
     if (!m_selected.empty() && Clock::now() - m_selectedAt >= kHistoryDelay) {
         demand.selected = {m_selected};
     }
@@ -293,7 +300,7 @@ ClusterStatus WatchedCluster::status() {
                          .missingPast = watch.isTopicRefused ? watch.recordsProblem : watch.pastProblem,
                          .history = historyStatus(watch)};
     status.bootstrap = m_bootstrap;
-    status.shareStateProblem = m_recordsSinceMs >= 0 ? m_shareState.problem() : "is not read";
+    status.shareStateProblem = m_recordsSinceMs >= 0 && !isThrottled() ? m_shareState.problem() : "is not read";
     if (watch.pastProblem.empty() && watch.recordsProblem.empty() && (!m_history || status.history.isComplete)) {
         status.commitsSinceMs = m_recordsSinceMs;
     }
@@ -342,6 +349,11 @@ std::vector<std::string> WatchedCluster::notices(const GroupWatchStatus& watch) 
     }
     if (watch.lost > 0) {
         lines.emplace_back("some responses were dropped: they arrived faster than they could be processed");
+    }
+    if (isThrottled()) {
+        lines.push_back(
+            m_throttle.text() +
+            ": no more records are read, and groups are polled less often, to spare applications that share its quota");
     }
     if (watch.isCatchingUp) {
         return lines;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/investigation/cluster_source.h"
+#include "core/workbench/groups/first_throttle.h"
 #include "core/workbench/groups/group_watch.h"
 #include "core/workbench/groups/history_reader.h"
 #include "core/workbench/groups/lag_poller.h"
@@ -32,7 +33,7 @@ public:
     void setVisibility(Visibility visibility) { m_visibility = visibility; }
     // Reads the lag of all groups; ClusterStatus::hasAllLag then says so. From any thread.
     void readAllLag(const LagSurveyOptions& options);
-    // With deferred records: reads the history of all groups, whatever its size.
+    // With deferred records: reads the history of all groups, whatever its size and although brokers throttle it.
     void readAllHistory() { m_wantsAllHistory = true; }
     void setPace(std::chrono::milliseconds interval);  // of stable groups
     // Asks at once for what is asked only now and then, such as session timeouts.
@@ -49,6 +50,8 @@ private:
     void markBusyGroups(const InvestigationSnapshot& latest, const std::string& selected);
     void noticeSleep();
     bool isIdle() const { return m_idlePaceMs > 0; }
+    // Without deferred records, the user has asked for them.
+    bool isThrottled() const { return m_throttle.hasOccurred() && m_history && !m_wantsAllHistory; }
     void updateIdle(const GroupWatchStatus& watch);
     void readHistory(const InvestigationSnapshot& latest, const GroupAttention& attention);
     void updateBudgets(const GroupWatchStatus& watch);
@@ -76,6 +79,7 @@ private:
     std::optional<LagSurveyOptions> m_survey;
 
     std::mutex m_mutex;  // for the rest
+    FirstThrottle m_throttle;
     GroupWatch m_watch;
     ByteBudget m_budget{ByteBudget::kWatchBytes};
     ByteBudget m_pastBudget{ByteBudget::kUnmeteredPastBytes};

@@ -143,7 +143,9 @@ void GroupsSourceBar::showButtons() {
 
 void GroupsSourceBar::setHistory(const PastRecordsStatus& history) {
     const bool isPartial = history.isDeferred && !history.isComplete;
-    if (history.isLoading && history.isRequested && history.missingBytes > 0) {
+    if (history.isThrottled) {
+        m_historyState = tr("Throttled: polling only");
+    } else if (history.isLoading && history.isRequested && history.missingBytes > 0) {
         m_historyState =
             tr("%1 of %2")
                 .arg(bytesCountText(history.readBytes), bytesCountText(history.readBytes + history.missingBytes));
@@ -154,7 +156,9 @@ void GroupsSourceBar::setHistory(const PastRecordsStatus& history) {
     } else {
         m_historyState.clear();
     }
-    if (!isPartial || history.isRequested || history.missingBytes == 0) {
+    if (history.isThrottled) {
+        m_allHistory->setText(tr("Continue reading"));
+    } else if (!isPartial || history.isRequested || history.missingBytes == 0) {
         m_allHistory->setText({});
     } else if (!history.isLoading) {
         m_allHistory->setText(tr("Load all history (%1)").arg(bytesCountText(history.missingBytes)));
