@@ -8,7 +8,7 @@ set(environment BROKERSCOPE_KAFKA_STATE=${CMAKE_BINARY_DIR}/kafka BSCOPE=$<TARGE
 
 foreach(suite archives copied_files failover hostile_text limits mock_cluster other_clients output_files pasted_bytes proxy_limits
               damaged_inputs encoding_hints habits kafka_4_0 produce unusual_brokers write_outcome masked_records shrinking_files
-              half_finished_broker record_search exchange_causes faulty_reads)
+              half_finished_broker record_search exchange_causes faulty_reads shared_brokers)
   add_test(NAME ${preset}/faults:${suite} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${suite}_test.py)
   set_tests_properties(${preset}/faults:${suite} PROPERTIES TIMEOUT 600 ENVIRONMENT "${environment}")
 endforeach()

@@ -1,6 +1,7 @@
 #include "tests/gui/connected_window.h"
 
 #include "core/schema/definitions/api_keys.h"
+#include "core/workbench/client/cluster_client.h"
 #include "core/workbench/groups/group_watch.h"
 #include "core/workbench/workbench.h"
 #include "tests/support/open_source.h"
@@ -13,6 +14,7 @@
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/parts/investigation_feed.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/workspace/cluster_session.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -104,6 +106,41 @@ TEST_F(GroupsOfTheWindow, HistoryJoinsTheLiveViewAndTheStatusBarPausesIt) {
         pause->click();
         EXPECT_TRUE(waitUntil([&] { return feed->snapshot().cluster.isWatching == isWatching; }));
     }
+}
+
+TEST_F(GroupsOfTheWindow, AThrottledResponseEndsTheReadingOfRecordsUntilTheUserGoesOn) {
+    ASSERT_TRUE(join());
+    const auto setQuota = [this](bool isRemoved) {
+        SendRequest request;
+        request.apiKey = 49;  // AlterClientQuotas
+        request.body = JsonBody{R"({"entries":[{"entity":[{"entityType":"client-id","entityName":"shared-quota"}],
+            "ops":[{"key":"consumer_byte_rate","value":1,"remove":)" +
+                                std::string(isRemoved ? "true" : "false") + "}]}]}"};
+        const auto sent = m_window.workbench().send(std::move(request)).result();
+        return sent && sent->exchange->errors.isEmpty();
+    };
+    ASSERT_TRUE(setQuota(false));
+    Profile profile;
+    profile.bootstrap = fixtureBootstrap();
+    profile.clientId = QStringLiteral("shared-quota");
+    const QSignalSpy connected(&m_window, &MainWindow::connected);
+    m_window.session().connectAs(profile);
+    ASSERT_TRUE(waitUntil([&] { return !connected.isEmpty(); }));
+    m_window.showPage(Page::Groups);
+    const auto status = [this] { return m_window.groups().feed()->snapshot().cluster; };
+    ASSERT_TRUE(waitUntil([&] { return status().history.isThrottled; }));
+    ASSERT_EQ(status().notices.size(), 1U);
+    EXPECT_NE(status().notices.front().find("throttled this client"), std::string::npos);
+    EXPECT_TRUE(status().history.commitsSinceMs.empty()) << "no partition is followed";
+    EXPECT_TRUE(waitUntil([&] { return m_window.groups().model().indexOf(kGroup).isValid(); }));
+
+    ASSERT_TRUE(setQuota(true));
+    ASSERT_TRUE(waitUntil([&] {
+        const auto quotas = ClusterClient(m_window.workbench()).quotas({{{"client-id", "shared-quota"}}}).waitForOne();
+        return quotas && quotas->empty();
+    }));
+    ASSERT_TRUE(clickLast(m_window, QStringLiteral("Continue reading")));
+    EXPECT_TRUE(waitUntil([&] { return status().history.isComplete && status().notices.empty(); }));
 }
 
 TEST_F(GroupsOfTheWindow, NothingIsAskedBeforeThePageIsSeen) {

@@ -112,8 +112,9 @@ void LogProbeFlow::planLookups() {
         if (isNew) {
             starts[offsets.leader][offsets.topic].push_back({offsets.partition});
         }
-        // Before the starts are known, this asks for a superset of what is fetched later.
-        if (m_options.mayFetch && nextFetch(one) && mayBeFetched.insert(place).second) {
+        const bool wantsRecords =
+            (one.isRecordWanted && offsets.position() < offsets.logEnd) || !m_options.inspections.empty();
+        if (m_options.mayFetch && wantsRecords && mayBeFetched.insert(place).second) {
             localStarts[offsets.leader][offsets.topic].push_back({offsets.partition});
         }
         if (count < m_options.maxLookups && offsets.logEnd > 0) {

@@ -90,6 +90,18 @@ TEST(FetchPlanner, NothingIsFetchedFromTheEndOffsetOn) {
     EXPECT_EQ(begun(options, 10, 90).progress().partitionsOver, 1);
 }
 
+TEST(FetchPlanner, TheNextFetchWaitsUntilTheRateAllowsIt) {
+    FetchOptions options = topic();
+    options.maxBytesPerSecond = 100;
+    ScriptedFetch fetch = begun(options, 5, 90);
+    fetch.answer(fetched(0, {{0, emptyBatch(5, 11)}}));
+    const auto costMs = static_cast<std::int64_t>(fetch.pieces.at(0).answer->size()) * 10;
+    fetch.pass(costMs - 1);
+    EXPECT_TRUE(fetch.questions.empty());
+    fetch.pass(1);
+    EXPECT_EQ(ScriptedFetch::named(fetch.question().body), "0:12");
+}
+
 TEST(FetchPlanner, ReadsFromTheBeginningToTheEndAsItWas) {
     ScriptedFetch fetch(topic());
     EXPECT_EQ(fetch.question().apiKey, 3);
