@@ -6,6 +6,7 @@
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
 #include "core/proxy/draft_changes.h"
+#include "core/proxy/element_keys.h"
 #include "core/proxy/path_edit.h"
 #include "core/value/overlay_values.h"
 
@@ -41,54 +42,56 @@ std::string whyNotOnlyBody(const ResponseTree& original, const ResponseTree& edi
     return {};
 }
 
-Result<std::string> ruleText(const std::string& api, const std::vector<DraftChange>& changes, const NodeRef& body) {
+Result<void> checkChanges(const std::vector<DraftChange>& changes, const NodeRef& body) {
     if (changes.size() > kMaxDraftChanges) {
         return failure(MessageId::Other, {fmt::format("it would have more than {} actions", kMaxDraftChanges)});
     }
-    std::vector<std::string> filter{"api:" + api};
-    std::string actions;
     for (const DraftChange& change : changes) {
-        for (const std::string& test : change.tests) {
-            if (std::ranges::count(filter, test) == 0) {
-                filter.push_back(test);
-            }
-        }
-        actions += actions.empty() ? "" : " and ";
-        if (change.value.empty()) {
-            actions += "remove response." + change.path;
-            continue;
-        }
-        if (!hiddenSpans(body.find(change.owner).value_or(body)).empty()) {
+        if (!change.value.empty() && !hiddenSpans(body.find(change.owner).value_or(body)).empty()) {
             return failure(
                 MessageId::Other,
-                {fmt::format("{} may hold a secret, and rules are shown and stored as plain text", change.path)});
+                {fmt::format("{} may hold a secret, and rules are shown and stored as plain text", change.owner)});
         }
-        actions += fmt::format("set response.{}={}", change.path, change.value);
     }
-    std::string rule = fmt::format("{} => {} count=1", fmt::join(filter, " "), actions);
-    if (rule.size() > kMaxChangeRuleBytes) {
-        return failure(MessageId::Other,
-                       {fmt::format("it would have {} bytes, and the limit is {}", rule.size(), kMaxChangeRuleBytes)});
-    }
-    return rule;
+    return {};
 }
 
-// Null: the rule is invalid, or one of its actions does not fit.
-FrameBytes frameAfterRule(const SchemaRegistry& registry, const ValueTree& original, const std::string& text) {
-    const auto rules = parseFaultRules(text, registry);
+std::string actionText(const DraftChange& change, const NodeRef& body, const ClusterSnapshot* cluster) {
+    const std::string path = keyedPath(body, change.path, {cluster, !change.value.empty(), change.baseOffset});
+    if (change.value.empty()) {
+        return "remove response." + path;
+    }
+    return fmt::format("set response.{}={}", path, change.value);
+}
+
+// Null: the action is invalid, or does not fit.
+FrameBytes frameAfterAction(const SchemaRegistry& registry, const ValueTree& frame, const std::string& action) {
+    const auto rules = parseFaultRules("=> " + action, registry);
     if (!rules || rules->size() != 1) {
         return nullptr;
     }
-    std::vector<PathEdit> edits{pathEditOf(rules->front())};
-    std::ranges::transform(rules->front().furtherActions, std::back_inserter(edits), pathEditOf);
-    const MessageLayout& layout = *original.layouts.back();
+    return applyPathEdit(frame, pathEditOf(rules->front())).value_or(nullptr);
+}
+
+struct TriedRule {
+    std::string text;
+    FrameBytes frame;  // after its actions; null: one of them failed, and is the last in the text
+};
+
+// An action may change a key or a position, so each path is taken from the result of the actions before it.
+TriedRule tryChanges(const SchemaRegistry& registry, const ApiInfo& api, const ValueTree& original,
+                     const std::vector<DraftChange>& changes, const ClusterSnapshot* cluster) {
+    std::vector<std::string> actions;
     FrameBytes frame = original.bytes;
-    for (auto edit = edits.begin(); edit != edits.end() && frame != nullptr; ++edit) {
-        const auto tree =
-            decodeResponseFrame(registry, layout.spec->apiKey.value_or(-1), layout.version, frame, {{}, true});
-        frame = applyPathEdit(*tree, *edit).value_or(nullptr);
+    for (auto change = changes.begin(); change != changes.end() && frame != nullptr; ++change) {
+        const auto tree = decodeResponseFrame(registry, api.key, original.layouts.back()->version, frame, {{}, true});
+        if (const NodeRef body = bodyOf(tree); body.isValid()) {
+            frame = frameAfterAction(registry, *tree, actions.emplace_back(actionText(*change, body, cluster)));
+        } else {
+            frame = nullptr;
+        }
     }
-    return frame;
+    return {fmt::format("api:{} => {} count=1", api.name, fmt::join(actions, " and ")), frame};
 }
 
 }  // namespace
@@ -109,14 +112,18 @@ Result<std::string> ruleForChanges(const SchemaRegistry& registry, const std::sh
     if (api == nullptr || !before || (body == nullptr && !decoded)) {
         return failure(MessageId::Other, {"the bytes are not a response of a known API"});
     }
-    const auto changes = draftChanges(before->body, decoded ? decoded->body : *body, layout.version, cluster);
-    auto text = changes.and_then([&](const auto& found) { return ruleText(api->name, found, bodyOf(edited)); });
-    if (!text) {
-        return text;
+    const auto changes = draftChanges(before->body, decoded ? decoded->body : *body, layout.version);
+    if (auto checked = changes.and_then([&](const auto& found) { return checkChanges(found, bodyOf(edited)); });
+        !checked) {
+        return std::unexpected(std::move(checked.error()));
     }
-    if (const FrameBytes result = frameAfterRule(registry, *original, *text);
-        result != nullptr && *result == *edited->bytes) {
-        return text;
+    TriedRule rule = tryChanges(registry, *api, *original, *changes, cluster);
+    if (rule.text.size() > kMaxChangeRuleBytes) {
+        return failure(MessageId::Other, {fmt::format("it would have {} bytes, and the limit is {}", rule.text.size(),
+                                                      kMaxChangeRuleBytes)});
+    }
+    if (rule.frame != nullptr && *rule.frame == *edited->bytes) {
+        return std::move(rule.text);
     }
     if (std::ranges::count(*changes, true, &DraftChange::mayMalform) > 1) {
         return failure(MessageId::Other, {"the response is malformed in several places, and no action can follow the "

@@ -1,8 +1,10 @@
 #include "core/proxy/draft_changes.h"
 
 #include "core/base/hex.h"
+#include "core/proxy/element_selector.h"
 #include "core/records/writing/editable_body.h"
 #include "core/schema/overlays/field_meaning.h"
+#include "core/schema/overlays/struct_rules.h"
 #include "core/schema/schema_registry.h"
 #include "core/value/draft/draft_defaults.h"
 #include "core/value/draft/draft_elements.h"
@@ -49,61 +51,102 @@ bool isSameScalar(const DraftValue& before, const DraftValue& after) {
         before);
 }
 
-// A value in the message before and after the changes.
-struct ChangedPath {
-    std::string now;
-    std::string before;  // removed elements still count
-    ElementTests elements;
-
-    ChangedPath member(std::string_view name) const {
-        return {pathBelow(now, name), pathBelow(before, name), elements};
+bool hasRecords(const DraftValue& value, const FieldSpec& field) {
+    if (const DraftArray* array = arrayIn(value)) {
+        return std::ranges::any_of(array->elements, [&field](const DraftValue& one) { return hasRecords(one, field); });
     }
-};
+    if (const DraftStruct* structure = structIn(value)) {
+        return std::ranges::any_of(structure->spec->fields, [structure](const FieldSpec& member) {
+            return hasRecords(structure->fields[member.index], member);
+        });
+    }
+    const auto* bytes = std::get_if<ByteBuffer>(&value);
+    return field.type == FieldType::Records && bytes != nullptr && !bytes->empty();
+}
+
+using DraftKey = std::vector<DraftValue>;
+
+// Empty: the elements have no keys at this version.
+std::vector<DraftKey> keysOfElements(std::span<const DraftValue> elements, const FieldSpec& array, int version) {
+    std::vector<DraftKey> keys;
+    if (array.structure == nullptr) {
+        return keys;
+    }
+    for (const FieldSpec& field : array.structure->fields) {
+        if (field.isArray || !field.versions.contains(version) || !isKeyField(*array.structure, field)) {
+            continue;
+        }
+        keys.resize(elements.size());
+        for (std::size_t i = 0; i < elements.size(); ++i) {
+            const DraftStruct* element = structIn(elements[i]);
+            const FieldSpec* own = element != nullptr ? element->spec->find(field.jsonName) : nullptr;
+            if (own == nullptr || std::holds_alternative<std::monostate>(element->fields[own->index])) {
+                keys[i].push_back(defaultValue(field));
+            } else {
+                keys[i].push_back(cloneValue(element->fields[own->index]));
+            }
+        }
+    }
+    return keys;
+}
+
+// The ascending positions in `before` of the first elements of `after`; the others count as appended. An element never
+// takes the place of another that has moved, because it would get that one's values in a later response.
+std::vector<std::size_t> positionsByKey(std::span<const DraftKey> before, std::span<const DraftKey> after) {
+    std::vector<std::size_t> positions;
+    std::size_t next = 0;
+    std::size_t editedKeys = 0;
+    for (const DraftKey& key : after) {
+        if (const auto same = std::ranges::find(before.subspan(next), key); same != before.end()) {
+            next = static_cast<std::size_t>(same - before.begin());
+        } else if (next == before.size() || ++editedKeys > kMaxDraftChanges || std::ranges::count(before, key) > 0 ||
+                   std::ranges::count(after, before[next]) > 0) {
+            break;
+        }
+        positions.push_back(next++);
+    }
+    return positions;
+}
 
 // A field, or one of its elements.
 struct ChangedPlace {
     const StructSpec& structure;
     const FieldSpec& field;
-    ChangedPath path;
+    std::string path;
     bool isElement = false;
 
-    ChangedPlace element(std::size_t index, std::size_t indexBefore) const {
-        return {
-            structure,
-            field,
-            {fmt::format("{}[{}]", path.now, index), fmt::format("{}[{}]", path.before, indexBefore), path.elements},
-            true};
+    ChangedPlace element(std::size_t index) const {
+        return {structure, field, fmt::format("{}[{}]", path, index), true};
     }
     DraftValue untouched() const { return isElement ? blankElement(field) : defaultValue(field); }
 };
 
 class ChangeFinder {
 public:
-    ChangeFinder(int version, const ClusterSnapshot* cluster) : m_version(version), m_cluster(cluster) {}
+    explicit ChangeFinder(int version) : m_version(version) {}
 
-    void compareStructs(const DraftStruct& before, const DraftStruct& after, const ChangedPath& path) {
+    void compareStructs(const DraftStruct& before, const DraftStruct& after, const std::string& path) {
         for (const FieldSpec& field : after.spec->fields) {
             const FieldSpec* earlier = before.spec->find(field.jsonName);
             if (earlier != nullptr && field.versions.contains(m_version)) {
                 compare(before.fields[earlier->index], after.fields[field.index],
-                        {*after.spec, field, path.member(field.jsonName)});
+                        {*after.spec, field, pathBelow(path, field.jsonName)});
             }
         }
         DraftStruct added = makeStruct(*after.spec);
         std::ranges::copy_if(after.unknownTags, std::back_inserter(added.unknownTags),
                              [&before](const DraftTag& tag) { return !hasUnknownTag(before, tag); });
         if (!added.unknownTags.empty()) {
-            changes.push_back(
-                {pathBelow(path.now, "_unknownTags"), onlyMemberJson(std::move(added)), path.now, path.elements.tests});
+            changes.push_back({pathBelow(path, "_unknownTags"), onlyMemberJson(std::move(added)), path});
         }
         if (!after.overrides.empty() && overridesJson(before) != overridesJson(after)) {
-            changes.push_back(
-                {pathBelow(path.now, "_overrides"), overridesJson(after), path.now, path.elements.tests, true});
+            changes.push_back({pathBelow(path, "_overrides"), overridesJson(after), path, true});
         }
     }
 
     std::vector<DraftChange> changes;
-    std::string omittedTag;  // the path of a tagged field that `after` no longer has
+    std::string omittedTag;    // the path of a tagged field that `after` no longer has
+    std::string addedRecords;  // the path of a structure or an array that is set with its records
 
 private:
     void compare(const DraftValue& before, const DraftValue& after, const ChangedPlace& place) {
@@ -130,17 +173,17 @@ private:
         }
         const bool isTag = !place.isElement && place.field.taggedVersions.contains(m_version);
         if (changes.size() > count && isTag && isDefault(place.field, after)) {
-            omittedTag = place.path.now;
+            omittedTag = place.path;
         }
     }
 
     bool isSame(const DraftValue& before, const DraftValue& after, const ChangedPlace& place) const {
-        ChangeFinder finder(m_version, nullptr);
+        ChangeFinder finder(m_version);
         finder.compare(before, after, place);
         return finder.changes.empty();
     }
 
-    // The positions of the elements that remain of `before`, which is at least as long as `after`.
+    // For elements without keys: the positions of those that remain of `before`, which is at least as long as `after`.
     std::vector<std::size_t> remainingElements(std::span<const DraftValue> before, std::span<const DraftValue> after,
                                                const ChangedPlace& place) const {
         std::vector<std::size_t> remaining;
@@ -148,7 +191,7 @@ private:
         for (const DraftValue& element : after) {
             const std::size_t last = before.size() - (after.size() - remaining.size());
             std::size_t same = next;
-            while (same <= last && next < last && !isSame(before[same], element, place.element(0, 0))) {
+            while (same <= last && next < last && !isSame(before[same], element, place.element(0))) {
                 ++same;
             }
             remaining.push_back(same <= last ? same : next);
@@ -157,39 +200,33 @@ private:
         return remaining;
     }
 
-    ChangedPlace identified(ChangedPlace place, const DraftValue& element) const {
-        if (const DraftStruct* structure = structIn(element)) {
-            place.path.elements.add(*structure, place.path.before, m_version, m_cluster);
-        }
-        return place;
-    }
-
     void compareArrays(const DraftValue& beforeArray, const DraftValue& afterArray, const ChangedPlace& place) {
         const std::span<const DraftValue> before = arrayIn(beforeArray)->elements;
         const std::span<const DraftValue> after = arrayIn(afterArray)->elements;
         if (after.empty() && !before.empty()) {
-            changes.push_back({place.path.now + "[]", {}, place.path.now, place.path.elements.tests});
+            changes.push_back({place.path + "[]", {}, place.path});
             return;
         }
         if (std::max(before.size(), after.size()) - std::min(before.size(), after.size()) >= kMaxDraftChanges) {
             set(afterArray, place);
             return;
         }
+        const std::vector<DraftKey> keys = keysOfElements(before, place.field, m_version);
         const std::vector<std::size_t> remaining =
-            remainingElements(before, after.first(std::min(before.size(), after.size())), place);
+            keys.empty() ? remainingElements(before, after.first(std::min(before.size(), after.size())), place)
+                         : positionsByKey(keys, keysOfElements(after, place.field, m_version));
         for (std::size_t index = before.size(); index-- > 0;) {
             if (!std::ranges::binary_search(remaining, index)) {
-                const ChangedPath removed = identified(place.element(index, index), before[index]).path;
-                changes.push_back({removed.now, {}, place.path.now, removed.elements.tests});
+                changes.push_back({place.element(index).path, {}, place.path});
             }
         }
         for (std::size_t index = 0; index < after.size(); ++index) {
-            if (index >= remaining.size()) {
-                set(after[index], place.element(index, index));
-                continue;
+            if (index < remaining.size()) {
+                compare(before[remaining[index]], after[index], place.element(index));
+            } else {
+                set(after[index], place.element(index));
+                changes.back().path = fmt::format("{}[{}]", place.path, ElementSelector::kAppend);
             }
-            const DraftValue& earlier = before[remaining[index]];
-            compare(earlier, after[index], identified(place.element(index, remaining[index]), earlier));
         }
     }
 
@@ -199,7 +236,7 @@ private:
             number != nullptr && place.field.meaning != nullptr && place.field.meaning->isErrorCode;
         if (const ErrorCodeInfo* error =
                 isErrorCode ? SchemaRegistry::embedded().errorCode(static_cast<int>(*number)) : nullptr) {
-            changes.push_back({place.path.now, error->name, place.path.now, place.path.elements.tests});
+            changes.push_back({place.path, error->name, place.path});
             return;
         }
         DraftStruct only = makeStruct(place.structure);
@@ -207,21 +244,25 @@ private:
             std::holds_alternative<std::monostate>(value) ? place.untouched() : cloneValue(value);
         std::string json = onlyMemberJson(std::move(only));
         const bool mayMalform = json.find(R"("_overrides":)") != std::string::npos;
-        changes.push_back({place.path.now, std::move(json), place.path.now, place.path.elements.tests, mayMalform});
+        changes.push_back({place.path, std::move(json), place.path, mayMalform});
+        if (const auto* records = std::get_if<ByteBuffer>(&value);
+            records != nullptr && place.field.type == FieldType::Records) {
+            changes.back().baseOffset = baseOffsetOf(*records);
+        } else if (hasRecords(value, place.field)) {
+            addedRecords = place.path;
+        }
     }
 
     int m_version;
-    const ClusterSnapshot* m_cluster;
 };
 
 }  // namespace
 
-Result<std::vector<DraftChange>> draftChanges(const ValueDraft& before, const ValueDraft& after, int version,
-                                              const ClusterSnapshot* cluster) {
+Result<std::vector<DraftChange>> draftChanges(const ValueDraft& before, const ValueDraft& after, int version) {
     if (!keepsUnknownTags(before.root, after.root)) {
         return failure(MessageId::Other, {"a rule can add unknown tags to the body, but not change or remove them"});
     }
-    ChangeFinder finder(version, cluster);
+    ChangeFinder finder(version);
     finder.compareStructs(before.root, after.root, {});
     if (!finder.omittedTag.empty()) {
         return failure(MessageId::Other,
@@ -229,9 +270,15 @@ Result<std::vector<DraftChange>> draftChanges(const ValueDraft& before, const Va
                                     "rule cannot remove a tag",
                                     finder.omittedTag)});
     }
+    if (!finder.addedRecords.empty()) {
+        return failure(
+            MessageId::Other,
+            {fmt::format("{} is added or moved with its records, and a rule sets records only at their own offset",
+                         finder.addedRecords)});
+    }
     std::ranges::stable_sort(finder.changes, {}, &DraftChange::mayMalform);
     if (!after.trailing.empty()) {
-        finder.changes.push_back({"_trailing", fmt::format(R"("{}")", toHex(after.trailing)), {}, {}, true});
+        finder.changes.push_back({"_trailing", fmt::format(R"("{}")", toHex(after.trailing)), {}, true});
     }
     return std::move(finder.changes);
 }

@@ -303,11 +303,16 @@ private:
     }
 
     Result<void> readAssignment(std::string_view word) {
-        const std::string_view path = word.substr(0, word.find('='));
-        const std::string_view value = word.substr(std::min(word.size(), path.size() + 1));
+        const std::size_t equals = findUnquoted(word, {"="});
+        const std::string_view value = word.substr(std::min(word.size(), equals + 1));
+        auto split = splitSelectors(word.substr(0, equals));
+        if (!split) {
+            return invalid(word, split.error().text());
+        }
+        const std::string_view path = split->plain;
         const auto parsed = FilterPath::parse(path);
         const bool isRemoval = m_rule.action == FaultAction::Remove;
-        if ((path == word) != isRemoval || !parsed ||
+        if ((equals == word.size()) != isRemoval || !parsed ||
             (parsed->scope != PathScope::Request && parsed->scope != PathScope::Response)) {
             return invalid(word, isRemoval ? "expected request.PATH[] or response.PATH[N]"
                                            : "expected request.PATH=VALUE or response.PATH=VALUE");
@@ -318,6 +323,7 @@ private:
             return invalid(word, name.error().text());
         }
         m_rule.path = *parsed;
+        m_rule.selectors = std::move(split->selectors);
         m_rule.isOnResponse = parsed->scope == PathScope::Response;
         const auto test = Filter::parse(fmt::format("clientId:{}", value), m_vocabulary);
         const auto json = parseJson(value, {});

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/delivery.h"
+#include "core/proxy/element_selector.h"
 #include "core/proxy/message_edits.h"
 #include "core/value/filter/filter.h"
 
@@ -24,7 +25,8 @@ struct FaultRule {
 
     double delayMs = 0;
     std::int16_t errorCode = 0;
-    FilterPath path;  // of Set, with `value`
+    FilterPath path;                         // of Set, with `value`
+    std::vector<ElementSelector> selectors;  // one for each element step of the path
     FilterLiteral value;
     VersionCaps caps;
 

@@ -3,6 +3,7 @@
 
 #include "core/codec/encoder.h"
 #include "core/records/writing/record_json.h"
+#include "core/value/draft/draft_elements.h"
 #include "core/value/json_text.h"
 #include <algorithm>
 #include <fmt/format.h>
@@ -12,16 +13,31 @@ namespace {
 
 using EditSteps = std::span<const PathStep>;
 
+using EditSelectors = std::span<const ElementSelector>;
+
+// That of the next element step.
+const ElementSelector& takeSelector(EditSelectors& selectors) {
+    static const ElementSelector kAnyElement;
+    if (selectors.empty()) {
+        return kAnyElement;
+    }
+    return std::exchange(selectors, selectors.subspan(1)).front();
+}
+
 // Null: the path names none. It may go on with _unknownTags, _overrides or _trailing, which `isSpecial` reports.
-const FieldSpec* editedField(const MessageSpec& spec, EditSteps steps, bool& isSpecial) {
+const FieldSpec* editedField(const MessageSpec& spec, const PathEdit& edit, bool& isSpecial) {
     const StructSpec* structure = &spec.root;
     const FieldSpec* field = nullptr;
+    EditSelectors selectors = edit.selectors;
     bool isArray = false;
-    for (const PathStep& step : steps) {
+    for (const PathStep& step : edit.path.steps) {
         if (step.isElement != std::exchange(isArray, false)) {
             return nullptr;
         }
         if (step.isElement) {
+            if (!takeSelector(selectors).fits(structure)) {
+                return nullptr;
+            }
             continue;
         }
         isSpecial = structure != nullptr && step.name.starts_with('_');
@@ -61,7 +77,7 @@ class PathEditor {
 public:
     explicit PathEditor(const MessageLayout& layout) : m_layout(layout) {}
 
-    bool editStruct(DraftStruct& target, const DraftStruct* source, EditSteps steps) {
+    bool editStruct(DraftStruct& target, const DraftStruct* source, EditSteps steps, EditSelectors selectors) {
         const FieldSpec* field = target.spec->find(steps.front().name);
         if (field != nullptr ? !field->versions.contains(m_layout.version)
                              : !source->unknownTags.empty() && !m_layout.flexible) {
@@ -74,7 +90,7 @@ public:
                 setOverride(target, {field->index, FieldOverride{{}, {}, {}, true}});
             }
             return editValue(target.fields[field->index], source != nullptr ? &source->fields[field->index] : nullptr,
-                             *field, steps.subspan(1));
+                             *field, steps.subspan(1), selectors);
         }
         std::ranges::copy(source->unknownTags, std::back_inserter(target.unknownTags));
         std::ranges::for_each(source->overrides, [&target](const auto& one) { setOverride(target, one); });
@@ -89,44 +105,57 @@ private:
         target.overrides.push_back(added);
     }
 
-    bool editValue(DraftValue& target, const DraftValue* source, const FieldSpec& field, EditSteps steps) {
+    bool editValue(DraftValue& target, const DraftValue* source, const FieldSpec& field, EditSteps steps,
+                   EditSelectors selectors) {
         using Struct = std::unique_ptr<DraftStruct>;
-        using Array = std::unique_ptr<DraftArray>;
         if (steps.empty()) {
             target = cloneValue(*source);
             return true;
         }
-        const PathStep& step = steps.front();
-        if (!step.isElement) {
-            if (!std::holds_alternative<Struct>(target)) {
-                if (source == nullptr || (std::holds_alternative<DraftNull>(target) && !field.tag)) {
-                    return false;
-                }
-                target = std::make_unique<DraftStruct>(makeStruct(*field.structure));
-            }
-            return editStruct(*std::get<Struct>(target), source != nullptr ? std::get<Struct>(*source).get() : nullptr,
-                              steps);
+        if (steps.front().isElement) {
+            return editArray(target, source, field, steps, selectors);
         }
-        const bool mayAppend = source != nullptr && steps.size() == 1;
-        if (!std::holds_alternative<Array>(target)) {
-            if (!mayAppend || step.element != 0) {
+        if (!std::holds_alternative<Struct>(target)) {
+            if (source == nullptr || (std::holds_alternative<DraftNull>(target) && !field.tag)) {
+                return false;
+            }
+            target = std::make_unique<DraftStruct>(makeStruct(*field.structure));
+        }
+        return editStruct(*std::get<Struct>(target), source != nullptr ? std::get<Struct>(*source).get() : nullptr,
+                          steps, selectors);
+    }
+
+    bool editArray(DraftValue& target, const DraftValue* source, const FieldSpec& field, EditSteps steps,
+                   EditSelectors selectors) {
+        const PathStep& step = steps.front();
+        const ElementSelector& selector = takeSelector(selectors);
+        const DraftValue* value = source != nullptr ? arrayIn(*source)->elements.data() : nullptr;
+        const bool mayAppend = value != nullptr && steps.size() == 1 && selector.terms.empty();
+        if (arrayIn(target) == nullptr) {
+            if (!mayAppend || (step.element != 0 && !selector.appends())) {
                 return false;
             }
             target = std::make_unique<DraftArray>();
         }
-        std::vector<DraftValue>& elements = std::get<Array>(target)->elements;
-        if (mayAppend && step.element == std::ssize(elements)) {
-            elements.emplace_back();
+        std::vector<DraftValue>& elements = arrayIn(target)->elements;
+        if (mayAppend && (step.element == std::ssize(elements) || selector.appends())) {
+            elements.push_back(cloneValue(*value));
+            return true;
         }
         std::int64_t index = 0;
-        if (source == nullptr && steps.size() == 1) {
-            return std::erase_if(elements, [&](const DraftValue&) { return step.accepts(index++); }) > 0;
-        }
+        const auto isSelected = [&](const DraftValue& element) {
+            return step.accepts(index++) && selector.matches(element, m_layout.version);
+        };
         bool isChanged = false;
-        for (DraftValue& element : elements) {
-            isChanged |= step.accepts(index++) &&
-                         editValue(element, source != nullptr ? std::get<Array>(*source)->elements.data() : nullptr,
-                                   field, steps.subspan(1));
+        if (value == nullptr && steps.size() == 1) {
+            isChanged = std::erase_if(elements, isSelected) > 0;
+        } else {
+            for (DraftValue& element : elements) {
+                isChanged |= isSelected(element) && editValue(element, value, field, steps.subspan(1), selectors);
+            }
+        }
+        if (!isChanged && missing.empty() && !selector.terms.empty()) {
+            missing = fmt::format("{}[{}]", field.jsonName, selector.text);
         }
         return isChanged;
     }
@@ -152,13 +181,16 @@ PathEdit withErrorCode(PathEdit edit, const FieldSpec* field) {
 // Errors: UnknownField if the message lacks the path; Other if its field does not take the edit.
 Result<DraftWithRemarks> checkedTemplate(const std::shared_ptr<const MessageSpec>& spec, const PathEdit& edit) {
     bool isSpecial = false;
-    const FieldSpec* field = editedField(*spec, edit.path.steps, isSpecial);
+    const FieldSpec* field = editedField(*spec, edit, isSpecial);
     if (field == nullptr && (!isSpecial || edit.values.empty())) {
         return failure(MessageId::UnknownField);
     }
     const bool isElement = edit.path.steps.back().isElement;
     if (edit.values.empty() && !isElement) {
         return failure(MessageId::Other, {"remove needs array elements, such as topics[] or topics[1]"});
+    }
+    if (edit.values.empty() && !edit.selectors.empty() && edit.selectors.back().appends()) {
+        return failure(MessageId::Other, {"[+] appends an element, so it needs set with a value"});
     }
     auto body = editTemplate(spec, withErrorCode(edit, field));
     const std::string value = edit.values.empty() ? "" : edit.values.front();
@@ -199,8 +231,8 @@ Result<FrameBytes> applyPathEdit(const ValueTree& frame, const PathEdit& edit) {
         return std::unexpected(source.error());
     }
     PathEditor editor(layout);
-    if (!source ||
-        !editor.editStruct(draft->body.root, edit.values.empty() ? nullptr : &source->draft.root, edit.path.steps)) {
+    if (!source || !editor.editStruct(draft->body.root, edit.values.empty() ? nullptr : &source->draft.root,
+                                      edit.path.steps, edit.selectors)) {
         return failure(MessageId::Other,
                        {fmt::format("this {} v{} has no {}", layout.spec->name, layout.version,
                                     source && !editor.missing.empty()
@@ -228,9 +260,10 @@ std::optional<std::string> whyInvalidEdit(const SchemaRegistry& registry, const 
 
 PathEdit pathEditOf(const FaultRule& action) {
     if (action.action == FaultAction::Remove) {
-        return {action.path, {}};
+        return {action.path, {}, action.selectors};
     }
-    return {action.path, action.json.empty() ? jsonOfLiteral(action.value) : std::vector{action.json}};
+    return {action.path, action.json.empty() ? jsonOfLiteral(action.value) : std::vector{action.json},
+            action.selectors};
 }
 
 }  // namespace brokerscope

@@ -423,9 +423,13 @@ TEST_P(RandomFieldEditing, TheFormTheJsonTheBytesAndTheRuleHaveWhatWasTyped) {
         ASSERT_TRUE(waitUntil([&] { return changes.isCurrent(); }));
         const std::string rule = changes.shownRule().toStdString();
         for (const auto& [path, value] : m_values) {
-            const bool isTopic = path == "responses[0].name";  // it is the filter
-            EXPECT_THAT(rule, ::testing::HasSubstr(isTopic ? fmt::format("response.{}:{} ", path, value)
-                                                           : fmt::format("set response.{}={} ", path, value)));
+            std::string expected = fmt::format("set response.{}={} ", path, value);
+            if (path == "responses[0].name") {  // it selects the element
+                expected = fmt::format("set response.responses[name:{}].", value);
+            } else if (path.ends_with("baseOffset")) {
+                expected = fmt::format("].partitionResponses[index:0].baseOffset={} ", value);
+            }
+            EXPECT_THAT(rule, ::testing::HasSubstr(expected));
         }
     }
 }

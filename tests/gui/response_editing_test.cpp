@@ -119,8 +119,8 @@ TEST_F(EditedResponse, TheTopicOfAnExampleSelectsResponses) {
     m_window.showPage(Page::Compose);
     typeIntoField("responses[0].name", QStringLiteral("not-created"));
     const std::string rule =
-        R"(api:Produce response.responses[0].name:"not-created" response.responses[0].partitionResponses[0].index:0 )" +
-        action;
+        R"(api:Produce => set response.responses[name:"not-created"].partitionResponses[index:0].errorCode=)"
+        "NOT_LEADER_OR_FOLLOWER count=1";
     EXPECT_EQ(shownRule(), rule);
     page().header().proxyButton().click();
     EXPECT_TRUE(

@@ -1,5 +1,7 @@
 #include "ui/pages/traffic/cell_filter.h"
 
+#include "core/exchange/brokers/node_values.h"
+#include "core/proxy/element_keys.h"
 #include "core/value/json_writer.h"
 #include "core/value/overlay_values.h"
 #include "ui/pages/traffic/models/traffic_model.h"
@@ -48,16 +50,16 @@ QString narrowedToCell(const QString& filter, const TrafficModel& model, const Q
     return narrowedBy(filter, testOfCell(*exchange, index.column(), shown));
 }
 
-QString ruleForField(const NodeRef& node, const ValueTree& message) {
+QString ruleForField(const NodeRef& node, const std::shared_ptr<const ValueTree>& message) {
     constexpr std::uint64_t kMaxRuleValueBytes = 4096;
-    if (!node.isValid() || node.field() == nullptr || message.layouts.size() < 2 ||
+    if (!node.isValid() || node.field() == nullptr || message->layouts.size() < 2 ||
         node.path().starts_with("header.") || isHidden(node) || node.span().length > kMaxRuleValueBytes) {
         return {};
     }
-    const MessageSpec& spec = *message.layouts.back()->spec;
+    const MessageSpec& spec = *message->layouts.back()->spec;
     const std::string side(messageTypeName(spec.type));
     return QString::fromStdString("api:" + spec.name.substr(0, spec.name.size() - side.size()) + " => set " + side +
-                                  '.' + node.path() + '=' + toJson(node, {.mask = true}));
+                                  '.' + keyedPath(bodyOf(message), node.path()) + '=' + toJson(node, {.mask = true}));
 }
 
 }  // namespace brokerscope

@@ -19,8 +19,8 @@ class ValueTree;
 QString filterPathOf(const NodeRef& node, bool isRequest);
 QString narrowedToField(const QString& filter, const QString& path, const NodeRef& node);
 
-// A fault rule that sets that field of a body to its present value. Empty for a secret, and for a node that is no
-// field.
-QString ruleForField(const NodeRef& node, const ValueTree& message);
+// A fault rule that sets that field of a body to its present value, in the elements with the same keys. Empty for a
+// secret, and for a node that is no field.
+QString ruleForField(const NodeRef& node, const std::shared_ptr<const ValueTree>& message);
 
 }  // namespace brokerscope

@@ -258,7 +258,7 @@ void TrafficPage::addFieldActions(QMenu& menu, const NodeRef& node) {
     const bool isOfMessage = inspector.document()->partOf(node) == inspector.document()->parts().front();
     const bool isUsable =
         isOfMessage && !path.isEmpty() && TrafficFilter::parse(m_context.registry(), path + QStringLiteral(":null"));
-    const QString rule = isOfMessage ? ruleForField(node, *inspector.tree()) : QString();
+    const QString rule = isOfMessage ? ruleForField(node, inspector.tree()) : QString();
     menu.addAction(icon(QStringLiteral("filter")), tr("Apply as filter"), this,
                    [this, path, node] { setFilterText(narrowedToField(m_filter->text(), path, node)); })
         ->setEnabled(isUsable);

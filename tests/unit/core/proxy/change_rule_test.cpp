@@ -1,14 +1,16 @@
 #include "core/proxy/change_rule.h"
 
-#include "core/capture/exchange_fields.h"
+#include "core/base/strings/base64.h"
 #include "core/codec/decoder.h"
 #include "core/codec/encoder.h"
 #include "core/exchange/frame_fault.h"
-#include "core/proxy/fault_rule.h"
+#include "core/proxy/path_edit.h"
+#include "core/records/writing/editable_body.h"
 #include "core/records/writing/record_json.h"
 #include "core/schema/definitions/api_keys.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 
 namespace brokerscope {
@@ -52,13 +54,40 @@ protected:
         return text.substr(text.find(" => ") + 1);
     }
 
-    bool matches(const std::string& text, const std::string& body) const {
-        CapturedExchange seen;
-        seen.exchange.apiKey = static_cast<std::int16_t>(m_apiKey);
-        seen.exchange.apiVersion = static_cast<std::int16_t>(m_version);
-        seen.exchange.response = frame(draft(body))->bytes;
+    // The body after the rule's actions, or why they do not fit it.
+    std::string applied(const std::string& text, const std::string& body) const {
         const auto rules = parseFaultRules(text, m_registry);
-        return rules.value().front().filters.front().matches(ExchangeFields(m_registry, seen, {}, {}));
+        if (!rules) {
+            return text + ": " + rules.error().text();
+        }
+        std::vector<FaultRule> all = rules->front().furtherActions;
+        all.insert(all.begin(), rules->front());
+        auto tree = decoded(*frame(draft(body))->bytes);
+        for (const FaultRule& action : all) {
+            const auto edited = applyPathEdit(*tree, pathEditOf(action));
+            if (!edited) {
+                return "skipped: " + edited.error().text();
+            }
+            tree = decoded(**edited);
+        }
+        return editableBodyToJson(frameDraftFromTree(*tree).value().body, -1).text;
+    }
+
+    // As applied() writes it.
+    std::string normal(const std::string& body) const {
+        return editableBodyToJson(frameDraftFromTree(*decoded(*frame(draft(body))->bytes)).value().body, -1).text;
+    }
+
+    // A partition of a Fetch response, with one record.
+    static std::string fetched(int partition, std::uint8_t offset, std::string_view value) {
+        const JsonValue list = parseJson(fmt::format(R"([{{"value":"{}","timestamp":5}}])", value), {}).value();
+        ByteBuffer batch = editableRecordsFromJson(list, {}).value();
+        batch.at(sizeof(std::int64_t) - 1) = offset;  // the base offset comes first, and no checksum covers it
+        return fmt::format(R"({{"partitionIndex":{},"records":"{}"}})", partition, toBase64(batch));
+    }
+
+    static std::string fetchOf(const std::vector<std::string>& partitions) {
+        return fmt::format(R"({{"responses":[{{"topic":"lab","partitions":[{}]}}]}})", fmt::join(partitions, ","));
     }
 
     void select(int apiKey, int version) {
@@ -82,12 +111,13 @@ protected:
 
 TEST_F(ChangeRule, SetsEachChangedValueForTheNextResponse) {
     select(api_key::kProduce, 9);
-    const char* const body = R"({{"responses":[{{"name":"a","partitionResponses":[{{"index":0}},{{{}}}]}}]{}}})";
+    const char* const body =
+        R"({{"responses":[{{"name":"a","partitionResponses":[{{"index":0}},{{"index":1{}}}]}}]{}}})";
     EXPECT_EQ(actions(fmt::format(fmt::runtime(body), "", ""),
-                      fmt::format(fmt::runtime(body), R"("errorCode":6,"errorMessage":"a => \"b\" and #c\n")",
+                      fmt::format(fmt::runtime(body), R"(,"errorCode":6,"errorMessage":"a => \"b\" and #c\n")",
                                   R"(,"throttleTimeMs":5)")),
-              "=> set response.responses[0].partitionResponses[1].errorCode=NOT_LEADER_OR_FOLLOWER and "
-              R"(set response.responses[0].partitionResponses[1].errorMessage="a => \"b\" and #c\n" and )"
+              R"(=> set response.responses[name:"a"].partitionResponses[index:1].errorCode=NOT_LEADER_OR_FOLLOWER and )"
+              R"(set response.responses[name:"a"].partitionResponses[index:1].errorMessage="a => \"b\" and #c\n" and )"
               "set response.throttleTimeMs=5 count=1");
     EXPECT_EQ(rule("{}", R"({"throttleTimeMs":0})"), "");
 }
@@ -105,21 +135,88 @@ TEST_F(ChangeRule, MatchesOnlyTheEditedPartitionByTheTopicsNameOrId) {
     select(api_key::kProduce, 13);
     const std::string text = rule(body(byId, 0), body(byId, 0, 6));
     const std::string forAny = rule(body(R"("name":"")", 0), body(R"("name":"")", 0, 6));
-    EXPECT_TRUE(matches(text, body(byId, 0))) << text;
-    EXPECT_FALSE(matches(text, body(R"("topicId":"AGqr7cyrRnOjpE0IkRa2gg")", 0)));
+    EXPECT_EQ(applied(text, body(byId, 0)), normal(body(byId, 0, 6)));
+    EXPECT_THAT(applied(text, body(R"("topicId":"AGqr7cyrRnOjpE0IkRa2gg")", 0)), StartsWith("skipped"));
     select(api_key::kProduce, 7);
     EXPECT_EQ(rule(body(byName, 0), body(byName, 0, 6)), text);
-    EXPECT_TRUE(matches(text, body(byName, 0)));
-    EXPECT_FALSE(matches(text, body(byName, 1)));
-    EXPECT_FALSE(matches(text, body(R"("name":"payments")", 0)));
-    EXPECT_TRUE(matches(forAny, body(byName, 1))) << forAny;
+    EXPECT_EQ(applied(text, body(byName, 0)), normal(body(byName, 0, 6)));
+    EXPECT_EQ(applied(text, body(byName, 1)), "skipped: this ProduceResponse v7 has no partitionResponses[index:0]");
+    EXPECT_THAT(applied(text, body(R"("name":"payments")", 0)), StartsWith("skipped"));
+    EXPECT_EQ(applied(forAny, body(byName, 1)), normal(body(byName, 1, 6)));
 }
 
-TEST_F(ChangeRule, AsksForARemovedElementAtItsOldPosition) {
+TEST_F(ChangeRule, FindsRemovedAndRenamedElementsAtAnyPosition) {
     const std::string text = rule(apiKeys({0, 1, 2, 3}), apiKeys({1, 2, 9}));
-    EXPECT_THAT(text, StartsWith("api:ApiVersions response.apiKeys[0].apiKey:0 response.apiKeys[3].apiKey:3 =>"));
-    EXPECT_TRUE(matches(text, apiKeys({0, 1, 2, 3})));
-    EXPECT_FALSE(matches(text, apiKeys({1, 2, 3, 4})));
+    EXPECT_EQ(applied(text, apiKeys({3, 5, 0})), normal(apiKeys({9, 5})));
+    EXPECT_THAT(applied(text, apiKeys({1, 2, 3, 4})), HasSubstr("has no apiKeys[apiKey:0]"));
+}
+
+TEST_F(ChangeRule, FindsPartitionsInAnyOrder) {
+    select(api_key::kFetch, 12);
+    const std::string text =
+        rule(fetchOf({fetched(1, 3, "a"), fetched(0, 7, "b")}), fetchOf({fetched(1, 3, "A"), fetched(0, 7, "B")}));
+    EXPECT_EQ(applied(text, fetchOf({fetched(2, 3, "c"), fetched(0, 7, "b"), fetched(1, 3, "a")})),
+              normal(fetchOf({fetched(2, 3, "c"), fetched(0, 7, "B"), fetched(1, 3, "A")})));
+}
+
+TEST_F(ChangeRule, SetsRecordsOnlyAtTheirOwnOffset) {
+    select(api_key::kFetch, 12);
+    const std::string idle = fetchOf({R"({"partitionIndex":0})"});
+    const std::string edited = fetchOf({fetched(0, 3, "A")});
+    const std::string text = rule(fetchOf({fetched(0, 3, "a")}), edited);
+    EXPECT_EQ(applied(text, fetchOf({fetched(0, 2, "earlier")})),
+              "skipped: this FetchResponse v12 has no partitions[partitionIndex:0,records.baseOffset:3]");
+    EXPECT_THAT(applied(text, idle), StartsWith("skipped"));
+    EXPECT_THAT(applied(rule(fetchOf({fetched(0, 3, "a")}), idle), fetchOf({fetched(0, 2, "earlier")})),
+                StartsWith("skipped"));
+
+    const std::string adding = rule(idle, edited);
+    EXPECT_EQ(applied(adding, idle), normal(edited));
+    EXPECT_EQ(applied(adding, fetchOf({fetched(0, 3, "a")})), normal(edited));
+    EXPECT_THAT(applied(adding, fetchOf({fetched(0, 2, "earlier")})), StartsWith("skipped"));
+    EXPECT_THAT(rule(idle, fetchOf({R"({"partitionIndex":0})", fetched(1, 3, "a")})),
+                HasSubstr("partitions[1] is added or moved with its records"));
+}
+
+TEST_F(ChangeRule, NoElementTakesThePlaceOfAnother) {
+    select(api_key::kFetch, 12);
+    const std::string text = rule(fetchOf({R"({"partitionIndex":0})", R"({"partitionIndex":1})"}),
+                                  fetchOf({R"({"partitionIndex":1,"highWatermark":4})"}));
+    EXPECT_EQ(applied(text, fetchOf({fetched(0, 3, "a"), R"({"partitionIndex":1})"})),
+              normal(fetchOf({R"({"partitionIndex":1,"highWatermark":4})"})));
+}
+
+TEST_F(ChangeRule, KeepsThePositionOfAnAmbiguousElement) {
+    EXPECT_EQ(actions(apiKeys({4, 4}), R"({"apiKeys":[{"apiKey":4},{"apiKey":4,"maxVersion":2}]})"),
+              "=> set response.apiKeys[1,apiKey:4].maxVersion=2 count=1");
+}
+
+TEST_F(ChangeRule, AKeyMayHaveAnyCharacter) {
+    select(api_key::kListGroups, 4);
+    const auto body = [](std::string_view state) {
+        return fmt::format(R"({{"groups":[{{"groupId":"a"}},{{"groupId":"]=[ ,|:\"\\ => #\n","groupState":"{}"}}]}})",
+                           state);
+    };
+    EXPECT_EQ(applied(rule(body("Empty"), body("Dead")), body("Stable")), normal(body("Dead")));
+}
+
+// Into every array of up to three elements with three keys.
+TEST_F(ChangeRule, MovesAndDuplicatesElements) {
+    std::vector<std::vector<int>> arrays{{}};
+    for (std::size_t i = 0; arrays[i].size() < 3; ++i) {
+        for (const int key : {0, 1, 2}) {
+            std::vector<int> longer = arrays[i];
+            longer.push_back(key);
+            arrays.push_back(std::move(longer));
+        }
+    }
+    for (const std::vector<int>& before : {std::vector{0, 1}, {0, 1, 2}, {1, 0, 1}}) {
+        for (const std::vector<int>& after : arrays) {
+            if (before != after) {
+                EXPECT_EQ(applied(rule(apiKeys(before), apiKeys(after)), apiKeys(before)), normal(apiKeys(after)));
+            }
+        }
+    }
 }
 
 TEST_F(ChangeRule, KeepsNullApartFromItsName) {
@@ -135,10 +232,10 @@ TEST_F(ChangeRule, KeepsNullApartFromItsName) {
 
 TEST_F(ChangeRule, RemovesAndAppendsElements) {
     EXPECT_EQ(actions(apiKeys({0, 1, 2, 3}), apiKeys({0, 2})),
-              "=> remove response.apiKeys[3] and remove response.apiKeys[1] count=1");
+              "=> remove response.apiKeys[apiKey:3] and remove response.apiKeys[apiKey:1] count=1");
     EXPECT_EQ(actions(apiKeys({0, 1, 2, 3}), apiKeys({1, 2, 9})),
-              "=> remove response.apiKeys[0] and set response.apiKeys[2].apiKey=9 count=1");
-    EXPECT_EQ(actions(apiKeys({0}), apiKeys({0, 7})), R"(=> set response.apiKeys[1]={"apiKey":7} count=1)");
+              "=> remove response.apiKeys[apiKey:0] and set response.apiKeys[apiKey:3].apiKey=9 count=1");
+    EXPECT_EQ(actions(apiKeys({0}), apiKeys({0, 7})), R"(=> set response.apiKeys[+]={"apiKey":7} count=1)");
     EXPECT_EQ(actions(apiKeys({0, 1}), apiKeys({})), "=> remove response.apiKeys[] count=1");
 }
 
@@ -149,13 +246,13 @@ TEST_F(ChangeRule, WritesRecordsAsAList) {
     EXPECT_THAT(
         rule(fmt::format(fmt::runtime(body), "a"), fmt::format(fmt::runtime(body), "poison pill")),
         StartsWith(
-            R"(api:Fetch => set response.responses[0].partitions[0].records=[{"timestamp":1700000000000,"value":"poison pill"}])"));
+            R"(api:Fetch => set response.responses[0].partitions[0,records.baseOffset:0].records=[{"timestamp":1700000000000,"value":"poison pill"}])"));
 }
 
 TEST_F(ChangeRule, PutsOneMalformationLast) {
     EXPECT_EQ(
         actions(apiKeys({0}), R"({"apiKeys":[{"apiKey":1}],"throttleTimeMs":2,"_overrides":{"apiKeys":{"count":5}}})"),
-        "=> set response.apiKeys[0].apiKey=1 and set response.throttleTimeMs=2 and "
+        "=> set response.apiKeys[apiKey:0].apiKey=1 and set response.throttleTimeMs=2 and "
         R"(set response._overrides={"apiKeys":{"count":5}} count=1)");
     EXPECT_EQ(rule("{}", R"({"_unknownTags":[{"tag":9,"hex":"01"}]})"),
               R"(api:ApiVersions => set response._unknownTags=[{"tag":9,"hex":"01"}] count=1)");

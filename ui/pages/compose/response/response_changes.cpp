@@ -48,7 +48,7 @@ void ResponseChanges::createViews() {
     m_rule->setTabChangesFocus(true);
     m_rule->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_rule->setPlaceholderText(tr("Edit a field to create a rule for the proxy."));
-    m_rule->setToolTip(tr("The filter waits for a response that has the edited elements at the same positions"));
+    m_rule->setToolTip(tr("The rule waits for a response that has all the edited elements, in any order"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins({});
     layout->setSpacing(Metrics::Spacing / 2);

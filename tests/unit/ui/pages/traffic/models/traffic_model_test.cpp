@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/models/traffic_model.h"
 
+#include "core/exchange/brokers/node_values.h"
 #include "core/exchange/exchange_store.h"
 #include "core/investigation/frame_numbers.h"
 #include "tests/unit/ui/models/reading.h"
@@ -404,6 +405,17 @@ TEST_F(TrafficModelTest, expiredPollsLeaveTheListUnlessTheyHaveANote) {
     model.append();
     EXPECT_EQ(listedIds(model), (std::vector{1, 3}));
     EXPECT_EQ(model.hiddenCount(), 0U);
+}
+
+TEST(RuleForField, NamesItsElementByItsKey) {
+    Exchange exchange = heartbeat();
+    exchange.apiKey = 18;
+    // ApiVersions v0: no error, then API 3 with versions 0 to 12 and API 1 with 0 to 11.
+    exchange.response =
+        std::make_shared<const ByteBuffer>(*fromHex("00000016 00000007 0000 00000002 0003 0000 000c 0001 0000 000b"));
+    const auto tree = responseTree(testing::registry(), exchange, {}, {});
+    EXPECT_EQ(ruleForField(bodyOf(tree).find("apiKeys[1].maxVersion").value(), tree).toStdString(),
+              "api:ApiVersions => set response.apiKeys[apiKey:1].maxVersion=11");
 }
 
 }  // namespace
