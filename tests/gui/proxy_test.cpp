@@ -16,6 +16,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QTableView>
+#include <QTemporaryDir>
 
 #include <gmock/gmock.h>
 
@@ -135,9 +136,13 @@ TEST_F(ProxiedWindow, APausedRequestIsForwardedFromCompose) {
 }
 
 TEST_F(ProxiedWindow, RulesComeBackSwitchedOffAndABadOneSaysWhy) {
+    const QTemporaryDir folder;
+    WindowSettings settings = m_window.settings();
+    settings.dataFolder = folder.path();
+    page().rules().open(settings.dataFolder);
     page().rules().addPreset(faultPresets().front());
     enableLastRule();
-    MainWindow later(nullptr, m_window.settings());
+    MainWindow later(nullptr, settings);
     FaultRulesPanel& restored = later.proxy().rules();
     EXPECT_EQ(restored.texts(), QStringList{QStringLiteral("=> preset leader-moved")});
     EXPECT_TRUE(restored.enabledRules().empty());

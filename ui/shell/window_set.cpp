@@ -4,6 +4,7 @@
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/cluster/start_page.h"
 #include "ui/pages/groups/stars/star_folder.h"
+#include "ui/pages/traffic/proxy/rule_file.h"
 #include "ui/shell/config_questions.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
@@ -25,6 +26,13 @@ namespace {
 constexpr std::chrono::seconds kRememberedEvery{3};
 constexpr int kNewWindowOffset = 48;
 
+// Without a name if there is none.
+Profile profileWithId(const QString& profilesFile, const QString& id) {
+    const QList<Profile> profiles = loadProfiles(profilesFile).value_or(QList<Profile>());
+    const auto found = std::ranges::find(profiles, id, &Profile::id);
+    return found != profiles.end() ? *found : Profile();
+}
+
 }  // namespace
 
 WindowSet::WindowSet(WindowSettings settings, QStringList schemas, QString profilesFile)
@@ -32,6 +40,12 @@ WindowSet::WindowSet(WindowSettings settings, QStringList schemas, QString profi
     , m_dataFolder(m_settings.dataFolder)
     , m_schemas(std::move(schemas))
     , m_profilesFile(std::move(profilesFile)) {
+    const QByteArray proxyState = m_settings.layouts.value(kProxyState);
+    moveRulesFromSettings(m_settings, dataFolderOf(profileWithId(m_profilesFile, m_settings.lastProfile)));
+    // Others can read the settings, so the rules leave them even if no window becomes active.
+    if (m_settings.layouts.value(kProxyState) != proxyState) {
+        QTimer::singleShot(0, this, [this] { Q_EMIT settingsTold(m_settings); });
+    }
     m_remembering.callOnTimeout(this, [this] {
         if (const auto active = std::ranges::find_if(m_open, &QWidget::isActiveWindow); active != m_open.end()) {
             remember(**active);
@@ -180,15 +194,14 @@ void WindowSet::saveValue(MainWindow& window, const QString& id, const QString& 
 }
 
 Result<MainWindow*> WindowSet::openLast() {
-    const QList<Profile> profiles = loadProfiles(m_profilesFile).value_or(QList<Profile>());
-    const auto last = std::ranges::find(profiles, m_settings.lastProfile, &Profile::id);
-    const auto opened = last != profiles.end() ? openUnconnected(*last).value_or(nullptr) : nullptr;
+    const Profile last = profileWithId(m_profilesFile, m_settings.lastProfile);
+    const auto opened = !last.name.isEmpty() ? openUnconnected(last).value_or(nullptr) : nullptr;
     if (opened == nullptr) {
         return open({});
     }
     opened->session().awaitProfile();
     connect(&opened->session(), &ClusterSession::profileNeeded, this,
-            [this, opened, profile = *last](const QString& bootstrap) {
+            [this, opened, profile = last](const QString& bootstrap) {
                 if (bootstrap == profile.bootstrap) {
                     // As it is now: it may have been edited since.
                     showOrReport(loadProfile(m_profilesFile, profile.name).value_or(profile), *opened);

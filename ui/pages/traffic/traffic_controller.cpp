@@ -10,6 +10,7 @@
 #include "ui/pages/traffic/proxy/fault_rules_panel.h"
 #include "ui/pages/traffic/proxy/paused_request_bar.h"
 #include "ui/pages/traffic/proxy/proxy_bar.h"
+#include "ui/pages/traffic/proxy/rule_file.h"
 #include "ui/pages/traffic/traffic_selection.h"
 #include "ui/pages/traffic/traffic_sources.h"
 #include "ui/pages/traffic/traffic_tools.h"
@@ -35,7 +36,6 @@ namespace brokerscope {
 namespace {
 
 const QString kTrafficState = QStringLiteral("traffic/state");
-const QString kProxyState = QStringLiteral("proxy/state");
 
 }  // namespace
 
@@ -377,6 +377,7 @@ void TrafficController::undo(bool isRedo) {
 void TrafficController::restore(const WindowSettings& settings) {
     m_page->tools().restoreState(settings.layouts.value(kTrafficState));
     m_proxy->restoreState(settings.layouts.value(kProxyState));
+    m_proxy->rules().open(settings.dataFolder);
 }
 
 void TrafficController::store(WindowSettings& settings) const {

@@ -96,6 +96,25 @@ QLayout* FaultRulesPanel::makeButtons() {
     return layout;
 }
 
+void FaultRulesPanel::open(const QString& dataFolder) {
+    m_file = RuleFile(dataFolder);
+    const auto rules = m_file.load();
+    if (!rules) {
+        m_messages->showMessage(StatusKind::Error, QString::fromStdString(rules.error().text()));
+        return;
+    }
+    for (const QString& rule : *rules) {
+        insertRule(m_model.rowCount(), rule);
+    }
+}
+
+void FaultRulesPanel::storeRules() {
+    if (const auto saved = m_file.save(texts()); !saved) {
+        m_messages->showMessage(StatusKind::Error,
+                                tr("Cannot save the rules: %1").arg(QString::fromStdString(saved.error().text())));
+    }
+}
+
 // The selected target stays, also when it has gone.
 void FaultRulesPanel::setClients(const ProxyClients& clients) {
     if (m_target->view()->isVisible()) {
@@ -143,6 +162,7 @@ void FaultRulesPanel::addPreset(const FaultPreset& preset) {
 
 void FaultRulesPanel::addRule(const QString& text) {
     insertRule(m_model.rowCount(), text);
+    storeRules();
 }
 
 void FaultRulesPanel::enableFirst(const QString& text, const QString& replaced) {
@@ -182,8 +202,9 @@ void FaultRulesPanel::loadFile(const QString& path) {
         return;
     }
     for (const FaultRule& rule : *rules) {
-        addRule(QString::fromStdString(rule.text));
+        insertRule(m_model.rowCount(), QString::fromStdString(rule.text));
     }
+    storeRules();
 }
 
 void FaultRulesPanel::saveAs() {
@@ -225,6 +246,7 @@ void FaultRulesPanel::readRules() {
         }
         m_model.item(row, RuleHitsColumn)->setText({});
     }
+    storeRules();
     Q_EMIT rulesChanged();
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/proxy/fault_rule.h"
 #include "ui/pages/traffic/proxy/proxy_clients.h"
+#include "ui/pages/traffic/proxy/rule_file.h"
 
 #include <QStandardItemModel>
 #include <QWidget>
@@ -20,6 +21,8 @@ class FaultRulesPanel : public QWidget {
 public:
     FaultRulesPanel(const SchemaRegistry& registry, QWidget* parent);
 
+    // Adds the rules that are stored there, unchecked, and stores each later change. Empty: nothing is stored.
+    void open(const QString& dataFolder);
     // Presets are added for all clients, or for the client or group member that is selected among these.
     void setClients(const ProxyClients& clients);
     void selectClient(const QString& clientId);  // all, if it is not among them
@@ -44,6 +47,7 @@ private:
     QLayout* makeButtons();
     void insertRule(int row, const QString& text);
     void readRules();
+    void storeRules();
     void saveAs();
 
     const SchemaRegistry& m_registry;
@@ -52,6 +56,7 @@ private:
     MessageBar* m_messages;
     std::vector<FaultRule> m_enabled;
     QComboBox* m_target;
+    RuleFile m_file;
 };
 
 }  // namespace brokerscope

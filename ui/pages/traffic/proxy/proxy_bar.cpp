@@ -278,19 +278,23 @@ void ProxyBar::paintEvent(QPaintEvent* /*event*/) {
     painter.drawEllipse(QRectF(0, 0, kStateDotRoom, height()).center(), kStateDotRadius, kStateDotRadius);
 }
 
+// Other keys stay: rules that moveRulesFromSettings() could not move wait for the next start.
 QByteArray ProxyBar::state() const {
-    return QJsonDocument(QJsonObject{{QStringLiteral("listen"), m_form->listenField().text()},
-                                     {QStringLiteral("advertise"), m_form->advertisedField().text()},
-                                     {QStringLiteral("rules"), QJsonArray::fromStringList(m_rules->texts())}})
-        .toJson(QJsonDocument::Compact);
+    QJsonObject object = QJsonDocument::fromJson(m_restoredState).object();
+    object[u"listen"] = m_form->listenField().text();
+    object[u"advertise"] = m_form->advertisedField().text();
+    return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
 void ProxyBar::restoreState(const QByteArray& state) {
+    m_restoredState = state;
     const QJsonObject object = QJsonDocument::fromJson(state).object();
     m_form->listenField().setText(object[u"listen"].toString(m_form->listenField().text()));
     m_form->advertisedField().setText(object[u"advertise"].toString());
-    for (const QJsonArray rules = object[u"rules"].toArray(); const auto& rule : rules) {
-        m_rules->addRule(rule.toString());
+    if (!object[u"rules"].toArray().isEmpty()) {
+        m_rules->messages().showMessage(StatusKind::Warning,
+                                        tr("The rules of an earlier release could not be moved to the data folder."),
+                                        tr("They stay in the settings. Make that folder writable, and restart."));
     }
 }
 

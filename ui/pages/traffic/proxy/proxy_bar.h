@@ -36,7 +36,7 @@ public:
     void focusToggle();                   // Start or Stop
     void showRules(bool isShown = true);
 
-    // The addresses and the rules; restored rules are off.
+    // The addresses.
     QByteArray state() const;
     void restoreState(const QByteArray& state);
 
@@ -73,6 +73,7 @@ private:
     std::unique_ptr<Proxy> m_proxy;
     ProxyStatus m_status;
     std::string m_unappliedRule;  // that the message is about; empty: there is none, or it is about something else
+    QByteArray m_restoredState;
     ProxyClients m_clients;
     ExchangeId m_observed = ExchangeId::None;
     bool m_isConnected = false;
