@@ -9,14 +9,19 @@ namespace brokerscope {
 std::vector<TransactionLookahead::Chunk> TransactionLookahead::add(FetchPiece chunk) {
     Partition& partition = m_partitions[chunk.partition];
     m_heldBytes += chunk.records.size();
-    const std::int64_t end = std::min(chunk.highWatermark, chunk.endOffset);
-    const bool hasProblem = chunk.problem.has_value();
     partition.held.push_back({std::move(chunk)});
     readMarkers(partition);
 
-    const bool mayWait = !hasProblem && partition.held.back().nextOffset < end;
-    const auto hasOpenTransaction = [&partition](const Held& held) {
-        return std::ranges::any_of(partition.open, [&held](const auto& open) { return open.second < held.nextOffset; });
+    const Held& newest = partition.held.back();
+    const bool mayWait = !newest.fetched.problem && newest.nextOffset < newest.fetched.highWatermark;
+    // The source reads past the end for the markers of earlier transactions, except for the one at the last stable
+    // offset, which has none yet.
+    const bool isPastEnd = newest.nextOffset >= newest.fetched.endOffset;
+    const std::int64_t withoutMarker = isPastEnd ? newest.fetched.lastStableOffset : -1;
+    const auto hasOpenTransaction = [&](const Held& held) {
+        return std::ranges::any_of(partition.open, [&](const auto& open) {
+            return open.second < std::min(held.nextOffset, held.fetched.endOffset) && open.second != withoutMarker;
+        });
     };
     std::vector<Chunk> released;
     while (!partition.held.empty() &&

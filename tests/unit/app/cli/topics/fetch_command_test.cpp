@@ -165,6 +165,34 @@ TEST(FetchPrinter, JsonMarksAbortedAndPendingRecordsAcrossResponses) {
     }
 }
 
+TEST(FetchPrinter, ATransactionThatSpansTheEndWaitsForItsMarker) {
+    constexpr std::string_view kCommit = "20 00 00 00 08 0000 0001 0c 0000 00000000 00";
+    std::vector<FetchPiece> chunks{piece({batch(0, 5, kTransactional, kRecord)}),
+                                   piece({batch(1, 6, kTransactional, kRecord)}),
+                                   piece({batch(2, 5, kTransactional, kRecord)}),
+                                   piece({batch(3, 6, kMarker, kCommit)}), piece({batch(4, 5, kMarker, kAbort)})};
+    for (FetchPiece& chunk : chunks) {
+        chunk.endOffset = 2;
+        chunk.highWatermark = chunk.lastStableOffset = 9;
+    }
+    FetchPrinterOptions options;
+    options.isJson = true;
+    std::string states;
+    for (const auto& record : objectsOf({0, print(chunks, options).out, {}})) {
+        states += record.at("offset").dump() + record.value("transaction", "") + ' ';
+    }
+    EXPECT_EQ(states, "0aborted 1 ");
+}
+
+// With --follow, other partitions may go on for ever.
+TEST(TransactionLookahead, DoesNotWaitAtTheEndForATransactionThatIsStillOpen) {
+    FetchPiece chunk = piece({batch(0, 5, kTransactional, kRecord), batch(1, 6, kTransactional, kRecord)});
+    chunk.endOffset = 1;
+    chunk.lastStableOffset = 0;
+    chunk.highWatermark = 9;
+    EXPECT_EQ(TransactionLookahead(Limits()).add(chunk).size(), 1U);
+}
+
 TEST(FetchPrinter, AWrongChecksumIsSaidAndChangesTheStatus) {
     ByteBuffer broken = batch(7, -1, kPlain, kRecord);
     broken[20] ^= 1;
@@ -241,7 +269,8 @@ TEST(FetchCommand, AnImpossibleRangeIsRefusedBeforeConnecting) {
         {{"--from", "@2026-11-30T12:00:00Z", "--until", "@2026-11-30T11:00:00Z"}, "is before --from"},
         {{"--until", "@1798624800"}, "1798624800000"},
         {{"--until", "soon"}, "--until"},
-        {{"--latest", "--follow"}, "--latest cannot be used with --follow"}};
+        {{"--latest", "--follow"}, "--latest cannot be used with --follow"},
+        {{"--latest", "--from", "end"}, "--latest cannot be used with --from end"}};
     for (auto [words, message] : cases) {
         words.insert(words.begin(), {"--bootstrap", "127.0.0.1:1", "fetch", "t"});
         const auto run = runBscope(words);
