@@ -35,7 +35,9 @@ bool UntilTopicSource::take(TopicChunk chunk, const TopicSink& sink) {
     } else {
         chunk.endOffset = std::min(chunk.endOffset, m_end.value);
         std::optional<Error> fault;  // the source reports it
-        if (offsetAfter(chunk.records, chunk.firstOffset, fault) >= m_end.value) {
+        const std::int64_t next = offsetAfter(chunk.records, chunk.firstOffset, fault);
+        // A segment has no high watermark, so only a further batch shows that the log goes on after the end.
+        if (next > m_end.value || (next == m_end.value && chunk.segment == nullptr)) {
             m_endOffsets.try_emplace(chunk.partition, m_end.value);
         }
     }

@@ -276,5 +276,24 @@ TEST(NarrowedSource, SegmentsAreNarrowedAsAFetchIs) {
     EXPECT_THAT(found.status.caveats, IsEmpty());
 }
 
+TEST(NarrowedSource, CompactionOfSegmentsDoesNotMatterAtTheEndOfTheLog) {
+    const WrittenLogs logs("compacted-segments");
+    for (const std::int64_t offset : {0, 2, 3}) {
+        logs.write("orders-0", sealed(batchOfRecords({plainRecord(std::to_string(offset), "v")}), offset));
+    }
+    const auto topics = listFileTopics(logs.path());
+    ASSERT_TRUE(topics);
+    const auto readUntil = [&topics](std::int64_t end) {
+        auto files =
+            std::make_unique<FileTopicSource>(SchemaRegistry::embedded(), topics->front().segments, WantedRows());
+        return rowsOfSource(*narrowedSource(std::move(files), endAtOffset(end), true, {}));
+    };
+    EXPECT_THAT(readUntil(1).status.caveats, IsEmpty());
+    EXPECT_THAT(readUntil(3).rows, ElementsAre("0:0", "0:2"));
+    EXPECT_THAT(readUntil(3).status.caveats, ElementsAre(HasSubstr("compaction")));
+    EXPECT_THAT(readUntil(4).rows, ElementsAre("0:0", "0:2", "0:3"));
+    EXPECT_THAT(readUntil(4).status.caveats, IsEmpty());
+}
+
 }  // namespace
 }  // namespace brokerscope
