@@ -374,6 +374,14 @@ class Produce(unittest.TestCase):
         self.produce(given=b"a\0b\n")
         self.assertEqual(self.written(), ["a\0b"])
 
+    def test_a_lone_carriage_return_is_data_and_gives_one_warning(self):
+        stderr = self.produce("--quiet", given=b"a\r\nb\rc\nd\re\r").stderr
+        self.assertRegex(stderr, r"^bscope: warning: line 2: a carriage return \(CR\) .* tr '\\r' '\\n'\n$")
+        self.assertEqual(self.written("%S"), ["1", "3", "3"])
+        self.assertEqual(self.produce("--quiet", given=b"a\r\nb\r").stderr, "")
+        refused = self.produce("--input", "json-text", given=b'{"value":"a"}\r{"value":"b"}\r', status=2)
+        self.assertIn("line 1: a carriage return", refused.stderr)
+
     def test_a_line_is_written_while_the_next_character_is_incomplete(self):
         data = "a\n😀".encode("utf-16")
         with subprocess.Popen([*self.command, "--quiet"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as process:

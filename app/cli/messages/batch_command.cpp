@@ -28,6 +28,9 @@ int runBatch(const CommandContext& context) {
     LineReader lines(context.streams.in, context.limits.jsonInput, [&out] { out.flush(); });
     std::string_view line;
     while (lines.next(line)) {
+        if (!lines.warning().empty()) {
+            context.fail(kDone, "warning: " + std::string(lines.warning()));
+        }
         if (lines.isTooLong()) {
             out << refusalAnswer({MessageId::LimitExceeded,
                                   {"jsonInput", "the line", std::to_string(context.limits.jsonInput)},

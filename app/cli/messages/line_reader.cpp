@@ -8,6 +8,8 @@ namespace brokerscope {
 namespace {
 
 constexpr std::size_t kRead = 65536;
+constexpr std::string_view kCarriageReturnWarning =
+    R"(a carriage return (CR) without a line feed does not end a line. If it should, convert the input with tr '\r' '\n')";
 
 // Waits no longer than for the end of a line. Empty at the end of the input.
 std::string nextInputChunk(std::istream& in) {
@@ -82,6 +84,11 @@ bool LineReader::next(std::string_view& line) {
     line = line.substr(0, m_limit);
     if (!line.empty() && line.back() == '\r') {
         line.remove_suffix(1);
+    }
+    m_warning = {};
+    if (!m_hasWarned && line.contains('\r')) {
+        m_hasWarned = true;
+        m_warning = kCarriageReturnWarning;
     }
     return true;
 }

@@ -24,6 +24,9 @@ public:
     // The next line without its line feed (and carriage return); the view holds until the next call. False at the end.
     bool next(std::string_view& line);
     bool isTooLong() const { return m_tooLong; }
+    // Of the last line, if it is the first with a carriage return before its end, which may be meant as a line end.
+    // Otherwise empty.
+    std::string_view warning() const { return m_warning; }
     // Once next() is false: why the rest of the input is no text.
     const std::optional<Error>& error() const { return m_decoder.error(); }
 
@@ -39,6 +42,8 @@ private:
     std::size_t m_at = 0;        // first byte that was not handed out
     std::size_t m_searched = 0;  // up to here there is no line feed
     bool m_tooLong = false;
+    std::string_view m_warning;
+    bool m_hasWarned = false;
 };
 
 }  // namespace brokerscope

@@ -63,6 +63,9 @@ Result<RecordLine*> ProduceInput::next() {
         if (!hasLine) {
             return nullptr;
         }
+        if (!m_lines.warning().empty()) {
+            warn(m_lines.warning());
+        }
         if (m_lines.isTooLong()) {
             return failure(MessageId::Other, {fmt::format("longer than the limit frame={}", m_context.limits.frame)});
         }

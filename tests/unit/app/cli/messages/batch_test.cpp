@@ -237,6 +237,11 @@ TEST(LineReader, RefusesLinesBeyondTheLimitAndGoesOn) {
     EXPECT_FALSE(reader.isTooLong());
 }
 
+TEST(Batch, ALoneCarriageReturnGivesAWarning) {
+    EXPECT_NE(testing::runBscope({"batch"}, "{}\r{}\r").err.find("warning: a carriage return"), std::string::npos);
+    EXPECT_EQ(testing::runBscope({"batch"}, "{}\r\n{}\r").err, "");
+}
+
 TEST(Batch, AZeroByteDoesNotEndALine) {
     const json response = json::parse(answerTo(std::string("{}") + '\0' + "{}"));
     EXPECT_EQ(response["error"]["message"], "invalid JSON at line 1, column 3: unexpected zero byte");
