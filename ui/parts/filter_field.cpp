@@ -2,6 +2,7 @@
 
 #include "core/value/filter/filter.h"
 #include "core/value/filter/filter_completion.h"
+#include "ui/models/base/value_format.h"
 #include "ui/widgets/behaviour/kept_sizes.h"
 #include "ui/widgets/behaviour/popup_click.h"
 #include "ui/widgets/problem_label.h"
@@ -60,7 +61,8 @@ void FilterField::offer() {
     for (const FilterOffer& one : completion.offers) {
         const QString offered = QString::fromStdString(one.text);
         const QString about = QString::fromStdString(one.about);
-        auto* item = new QStandardItem(about.isEmpty() ? offered : QStringLiteral("%1  %2").arg(offered, about));
+        auto* item =
+            new QStandardItem(visibleText(about.isEmpty() ? offered : QStringLiteral("%1  %2").arg(offered, about)));
         item->setData(offered, kTextRole);
         m_items->appendRow(item);
     }

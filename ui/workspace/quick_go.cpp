@@ -1,6 +1,7 @@
 #include "ui/workspace/quick_go.h"
 #include "core/investigation/pasted_text.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/style/icons.h"
 #include "ui/widgets/behaviour/popup_click.h"
 
@@ -81,8 +82,8 @@ void QuickGo::offer() {
     }
     QList<QStandardItem*> items;
     for (const Destination* one : m_offered) {
-        items.append(
-            new QStandardItem(icon(one->icon, IconRole::Muted), QStringLiteral("%1 · %2").arg(one->name, one->detail)));
+        items.append(new QStandardItem(icon(one->icon, IconRole::Muted),
+                                       visibleText(QStringLiteral("%1 · %2").arg(one->name, one->detail))));
     }
     if (items.isEmpty() && !words.isEmpty()) {
         items.append(new QStandardItem(tr("No matches")));

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline_bar.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/pages/groups/groups_source_bar.h"
 #include "ui/pages/groups/timeline/time_view.h"
 #include "ui/parts/group_words.h"
@@ -123,11 +124,11 @@ void TimelineBar::addExport(const GroupsSourceBar& source, Scope scope) {
 }
 
 void TimelineBar::setGroup(const QString& name, const QStringList& facts, const QString& toolTip) {
-    m_name->setText(name);
+    m_name->setText(visibleText(name));
     if (std::exchange(m_group, name.toStdString()) != name.toStdString()) {
         showStar();
     }
-    m_facts->setText(facts.join(QStringLiteral(" · ")));
+    m_facts->setText(visibleText(facts.join(QStringLiteral(" · "))));
     m_facts->parentWidget()->setToolTip(toolTip);
     m_export->setEnabled(!name.isEmpty());
     m_records->setEnabled(!name.isEmpty());

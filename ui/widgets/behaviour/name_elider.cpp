@@ -1,5 +1,7 @@
 #include "ui/widgets/behaviour/name_elider.h"
 
+#include "core/base/strings/control_characters.h"
+
 #include <algorithm>
 #include <vector>
 
@@ -80,7 +82,9 @@ QList<qsizetype> NameElider::differences(const QString& name) const {
     return positions;
 }
 
-QString NameElider::elided(const QString& name, const QFontMetrics& metrics, int width) const {
+QString NameElider::elided(const QString& rawName, const QFontMetrics& metrics, int width) const {
+    // A name is a peer's text, whose control characters would hide or reorder it.
+    const QString name = QString::fromStdString(escapedControls(rawName.toStdString(), LineBreaks::Escaped));
     if (metrics.horizontalAdvance(name) <= width) {
         return name;
     }

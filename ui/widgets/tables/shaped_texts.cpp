@@ -1,5 +1,7 @@
 #include "ui/widgets/tables/shaped_texts.h"
 
+#include "core/base/strings/control_characters.h"
+
 #include <QPainter>
 #include <QTextLayout>
 
@@ -12,8 +14,10 @@ namespace {
 constexpr qsizetype kMostLetters = 100'000;
 constexpr qsizetype kLettersOfALine = 40;
 
+// Any cell may have a peer's text, whose control characters would hide or reorder it.
 QString inOneLine(QString text) {
-    return text.replace(u'\n', u' ').replace(u'\r', u' ').replace(u'\t', u' ').replace(QChar::LineSeparator, u' ');
+    text.replace(u'\n', u' ').replace(u'\r', u' ').replace(u'\t', u' ').replace(QChar::LineSeparator, u' ');
+    return QString::fromStdString(escapedControls(text.toStdString(), LineBreaks::Escaped));
 }
 
 }  // namespace

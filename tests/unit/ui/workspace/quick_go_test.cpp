@@ -33,5 +33,13 @@ TEST(QuickGoList, AClickOnAButtonOutsideClosesItAndActs) {
     EXPECT_FALSE(list->isVisible());
 }
 
+TEST(QuickGoList, ControlCharactersInANameAreVisible) {
+    QuickGo field;
+    field.setDestinations(
+        {{QChar(0x202e) + QStringLiteral("evil"), QStringLiteral("group"), QStringLiteral("search"), {}}});
+    QTest::keyClicks(&field, QStringLiteral("evil"));
+    EXPECT_EQ(field.offers(), QStringList{QStringLiteral("\\u202eevil · group")});
+}
+
 }  // namespace
 }  // namespace brokerscope

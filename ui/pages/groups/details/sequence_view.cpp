@@ -1,5 +1,6 @@
 #include "ui/pages/groups/details/sequence_view.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/tables/list_placeholder.h"
@@ -78,7 +79,11 @@ void SequenceView::setSequence(const RebalanceSequence& sequence) {
     m_sequence = sequence;
     m_waiting.clear();
     setColumnCount(kFirstMemberColumn + static_cast<int>(sequence.members.size()));
-    setHeaderLabels(QStringList{tr("Time"), tr("Coordinator")} + sequence.members);
+    QStringList titles{tr("Time"), tr("Coordinator")};
+    for (const QString& member : sequence.members) {
+        titles.append(visibleText(member));
+    }
+    setHeaderLabels(titles);
     header()->setVisible(!sequence.arrows.empty());
     header()->setMinimumSectionSize(13 * fontMetrics().averageCharWidth());
     header()->setSectionResizeMode(0, QHeaderView::Fixed);
@@ -90,7 +95,7 @@ void SequenceView::setSequence(const RebalanceSequence& sequence) {
         const double share = (arrow.timeMs - arrows[at > 0 ? at - 1 : 0].timeMs) /
                              std::max(1.0, arrows.back().timeMs - arrows.front().timeMs);
         auto* row = new QTreeWidgetItem(this, {u'+' + millisText(arrow.timeMs - arrows.front().timeMs)});
-        row->setText(kFirstMemberColumn + arrow.member, arrow.label);
+        row->setText(kFirstMemberColumn + arrow.member, visibleText(arrow.label));
         row->setSizeHint(0, {0, fontMetrics().height() + 6 + static_cast<int>(share * kSequenceWaitPixels)});
         m_waiting.push_back(waiting);
         if (arrow.isRequest && !arrow.isError) {

@@ -12,6 +12,10 @@ constexpr quintptr kHeadingId = 0;  // of a group: the row of its heading, which
 
 constexpr int kRankDigits = 19;
 
+QString shownGroupName(const GroupHealth& entry) {
+    return visibleText(QString::fromStdString(entry.listing.group));
+}
+
 QString groupKeywords(const GroupRow& row) {
     return QString::fromStdString(row.state + ' ' + std::string(groupTypeName(row.type))).trimmed();
 }
@@ -181,6 +185,9 @@ QString GroupListModel::toolTip(const GroupHealth& entry) const {
     if (!listing.row.problem.empty()) {
         lines.append(QString::fromStdString(listing.row.problem));
     }
+    for (QString& line : lines) {
+        line = visibleText(line);
+    }
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -210,14 +217,15 @@ QVariant GroupListModel::data(const QModelIndex& index, int role) const {
             return toolTip(*entry);
         case Qt::AccessibleTextRole:
             return (isStarred(*entry) ? tr("%1, starred, %2") : QStringLiteral("%1, %2"))
-                .arg(QString::fromStdString(entry->listing.group), healthSummary(*entry));
+                .arg(shownGroupName(*entry), visibleText(healthSummary(*entry)));
         case StarredRole:
             return m_starred ? isStarred(*entry) : QVariant();
         case Qt::DisplayRole:
+            return shownGroupName(*entry);
         case GroupRole:
             return QString::fromStdString(entry->listing.group);
         case SummaryRole:
-            return healthSummary(*entry);
+            return visibleText(healthSummary(*entry));
         case SectionRole:
             return static_cast<int>(entry->section());
         case UrgentRole:

@@ -4,6 +4,7 @@
 #include "core/groups/timeline/member_names.h"
 #include "core/groups/timeline/partition_order.h"
 #include "core/groups/timeline/unread_partitions.h"
+#include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 
 #include <algorithm>
@@ -270,7 +271,7 @@ const QString& TimelineLanes::memberName(MemberIndex member) {
     if (isNew && m_timeline != nullptr) {
         const std::string name = shortMemberName(m_timeline->lanes, member);
         const bool hasPrefix = name.size() > m_namePrefix.size() && name.starts_with(m_namePrefix);
-        entry->second = QString::fromStdString(hasPrefix ? name.substr(m_namePrefix.size()) : name);
+        entry->second = visibleText(QString::fromStdString(hasPrefix ? name.substr(m_namePrefix.size()) : name));
     }
     return entry->second;
 }

@@ -52,5 +52,10 @@ TEST(NameElider, ShortensOnlyTheNamesOfALine) {
     EXPECT_THAT(shown.toStdString(), ::testing::ContainsRegex("….*v7 needs group.consumer.min.heartbeat.interval.ms$"));
 }
 
+TEST(NameElider, EscapesControlCharacters) {
+    const QString name = QChar(0x202e) + QStringLiteral("evil\n");
+    EXPECT_EQ(NameElider({name}).elided(name, QFontMetrics(QFont()), 1000).toStdString(), R"(\u202eevil\x0a)");
+}
+
 }  // namespace
 }  // namespace brokerscope

@@ -62,5 +62,15 @@ TEST(ShapedTexts, AreKeptOnceAndNotForEver) {
     EXPECT_GT(texts.width(QString(200'000, u'x'), QFont()), 200'000);
 }
 
+TEST(ShapedTexts, ControlCharactersAreDrawnAsEscapes) {
+    ShapedTexts texts;
+    const auto picture = [&texts](const QString& text) {
+        return pictureOfLine(1, [&](QPainter& painter) {
+            texts.paint(painter, {0, 0, 280, 24}, Qt::AlignLeft, text, {});
+        });
+    };
+    EXPECT_TRUE(picture(QChar(0x202e) + QStringLiteral("evil\a")) == picture(QStringLiteral("\\u202eevil\\x07")));
+}
+
 }  // namespace
 }  // namespace brokerscope

@@ -76,6 +76,16 @@ TEST_F(GroupListModelTest, withoutItsPastAGroupIsOnlyHealthyNow) {
     EXPECT_EQ(model.indexOf("a").parent().data().toString(), u"Healthy");
 }
 
+TEST_F(GroupListModelTest, controlCharactersInANameAreVisible) {
+    const std::string name = (QChar(0x202e) + QStringLiteral("evil\n\a")).toStdString();
+    show({listing(name, GroupType::Classic)});
+    const QModelIndex group = model.indexOf(name);
+    for (const int role : {Qt::DisplayRole, Qt::ToolTipRole, Qt::AccessibleTextRole}) {
+        EXPECT_THAT(group.data(role).toString().toStdString(), HasSubstr(R"(\u202eevil\u000a\u0007)"));
+    }
+    EXPECT_EQ(group.data(GroupListModel::GroupRole).toString().toStdString(), name);
+}
+
 TEST_F(GroupListModelTest, aPartialLagIsALowerBound) {
     GroupListing partial = listing("a", GroupType::Classic, "Stable", 3);
     partial.lag = 0;

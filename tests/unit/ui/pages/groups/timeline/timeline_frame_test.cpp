@@ -113,6 +113,14 @@ TEST(TimelineLanes, withoutATimelineThereIsNothing) {
     EXPECT_FALSE(lanes.update(nullptr));
 }
 
+TEST(TimelineLanes, controlCharactersInAMembersNameAreVisible) {
+    GroupStory story(GroupType::Consumer);
+    story.at(kZero).group("Stable", 1, 1).member(has("bell\a", 1, {0}));
+    TimelineLanes lanes;
+    lanes.setTimeline(timelineOf(story.events()).snapshot());
+    EXPECT_TRUE(lanes.memberName(MemberIndex{0}).contains(u"bell\\u0007"));
+}
+
 // What is laid out stays only where it is still right.
 TEST(TimelineLanes, lanesThatChangedAreLaidOutAnew) {
     GroupStory story(GroupType::Consumer);
