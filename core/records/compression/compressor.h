@@ -9,6 +9,8 @@ namespace brokerscope {
 struct CompressionForm {
     bool snappyRaw = false;             // one raw block instead of xerial framing
     bool lz4OldHeaderChecksum = false;  // as clients before 0.10 wrote it (KAFKA-3160)
+    // What any writer has compressed before; borrowed. It is the result if it decompresses to the same bytes.
+    ByteView earlier = {};
 };
 
 // Compresses as Kafka's own writers do; any reader of the format reads it. None copies.

@@ -37,7 +37,10 @@ constexpr FormEntry kBatchEntries[] = {{"Bytes", shapeBit(BatchShape::Raw), Unto
                                        {"Crc", kInHeads, Untouched::Computed},
                                        {"More", kInAll},
                                        {"Records", kInAll},
-                                       {"Encoded", 0, Untouched::Default, FieldType::Bytes}};
+                                       {"Encoded", 0, Untouched::Default, FieldType::Bytes},
+                                       {"ReadCompressed", 0, Untouched::Default, FieldType::Bytes},
+                                       {"ReadFraming", 0, Untouched::Default, FieldType::Int8},
+                                       {"ReadBaseTimestamp", 0, Untouched::Default, FieldType::Int64}};
 
 constexpr FormEntry kBatchMoreEntries[] = {
     {"Format", kInAll, Untouched::Default, FieldType::Int8, "magic"},

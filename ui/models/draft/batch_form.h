@@ -13,6 +13,10 @@ namespace brokerscope {
 //   record => timestamp, key, value, headers, more
 //
 // An untouched timestamp is the time of sending, and other untouched fields may be computed.
+//
+// An override changes only the bytes of its field, and of the fields that are computed from those. For that, a batch
+// has fields without rows for what it was read from: "readCompressed" with its "readFraming", which is written again
+// while the records are the same, and "readBaseTimestamp" if that was not the first record's.
 
 enum class BatchShape : std::uint8_t {
     Messages0,  // uncompressed messages of magic 0, one after the other
@@ -60,7 +64,7 @@ BatchShape shapeOfBatch(const DraftStruct& batch);
 const std::vector<DraftValue>& recordsOfBatch(const DraftStruct& batch);
 bool hasUnstampedRecords(const DraftStruct& batch);  // its bytes then depend on the time of sending
 
-// A batch stores its bytes in "encoded" until it is edited. Another writer's compression therefore stays as it is.
+// A batch stores its bytes in "encoded" until it is edited.
 ByteView encodedBatch(const DraftStruct& batch);  // empty: they are not stored
 void forgetEncoding(DraftStruct& batch);          // does nothing to other structures
 

@@ -105,8 +105,8 @@ bool FormBatchReader::spend(std::size_t bytes, std::size_t records) {
 // An unknown codec is read as none, which is how it is written.
 std::optional<ByteBuffer> FormBatchReader::decompressed(ByteView bytes, int attributes, int magic, DraftStruct& batch) {
     Decompressor decompressor(m_limits);
-    const Decompression done =
-        decompressor.run(compressionOf(attributes).value_or(CompressionType::None), bytes, magic);
+    const CompressionType codec = compressionOf(attributes).value_or(CompressionType::None);
+    const Decompression done = decompressor.run(codec, bytes, magic);
     if (done.snappy == SnappyFraming::Raw) {
         setDraftField(batch, "framing", static_cast<std::int64_t>(CodecFraming::RawSnappy));
     } else if (std::ranges::count(done.findings, MessageId::Lz4ChecksumLegacy, &Diagnostic::id) > 0) {
@@ -114,6 +114,10 @@ std::optional<ByteBuffer> FormBatchReader::decompressed(ByteView bytes, int attr
     }
     if (!spend(decompressor.output().size(), 0) || !done.whole) {
         return std::nullopt;
+    }
+    if (codec != CompressionType::None) {
+        setDraftField(batch, "readCompressed", ByteBuffer(bytes.begin(), bytes.end()));
+        setDraftField(batch, "readFraming", draftInteger(batch, "framing"));
     }
     return decompressor.takeOutput();
 }
@@ -152,6 +156,7 @@ bool FormBatchReader::readBatch(ByteView bytes, DraftStruct& batch) {
     setIfOther(batch, "lastOffsetDelta", header.lastOffsetDelta, offsetDelta);
     setIfOther(batch, "baseTimestamp", header.baseTimestamp,
                timeDeltas.empty() ? -1 : wrappingSum(header.baseTimestamp, timeDeltas.front()));
+    setDraftField(batch, "readBaseTimestamp", cloneValue(draftField(batch, "baseTimestamp")));
     setIfOther(batch, "maxTimestamp", header.maxTimestamp,
                wrappingSum(header.baseTimestamp, timeDeltas.empty() ? 0 : std::ranges::max(timeDeltas)));
     const ByteBuffer again = writeFormBatch(batch, m_automaticMs);  // still uncompressed

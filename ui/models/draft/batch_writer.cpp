@@ -1,5 +1,6 @@
 #include "ui/models/draft/batch_writer.h"
 
+#include "core/codec/byte_writer.h"
 #include "core/records/record_formats.h"
 #include "core/records/writing/batch_composer.h"
 #include "core/value/draft/draft_elements.h"
@@ -36,35 +37,53 @@ std::int64_t integerOr(const DraftValue& value, std::int64_t otherwise) {
     return number != nullptr ? *number : otherwise;
 }
 
+// The other bytes are then written for `computed`, while the field's own bytes have the form's value.
+void writeOverComputed(const DraftStruct& batch, std::string_view name, DraftValue computed, DraftStruct& wire) {
+    setDraftField(wire, name, std::move(computed));
+    if (const auto* number = std::get_if<std::int64_t>(&draftField(batch, name))) {
+        const FieldSpec& field = *wire.spec->find(name);
+        ByteWriter bytes;
+        bytes.putFixed(static_cast<std::uint64_t>(*number), fixedSize(field.type));
+        FieldOverride raw;
+        raw.bytes = bytes.finish();
+        wire.overrides.emplace_back(field.index, std::move(raw));
+    }
+}
+
 ValueDraft wireHead(const DraftStruct& batch, const MessageLayout& layout) {
     ValueDraft head = ValueDraft::fromDefaults(layout.spec);
     copyToWire(batch, shapeOfBatch(batch), head.root);
-    setDraftField(head.root, "attributes", integerOr(draftField(batch, "attributes"), computedAttributes(batch)));
+    writeOverComputed(batch, "attributes", computedAttributes(batch), head.root);
     return head;
 }
 
 CompressionForm compressionFormOf(const DraftStruct& batch) {
     const auto framing = static_cast<CodecFraming>(draftInteger(batch, "framing"));
-    return {framing == CodecFraming::RawSnappy, framing == CodecFraming::OldLz4Checksum};
+    CompressionForm form{framing == CodecFraming::RawSnappy, framing == CodecFraming::OldLz4Checksum};
+    const auto* read = std::get_if<ByteBuffer>(&draftField(batch, "readCompressed"));
+    if (read != nullptr && draftInteger(batch, "framing") == draftInteger(batch, "readFraming")) {
+        form.earlier = *read;
+    }
+    return form;
 }
 
 ByteBuffer writeRecordBatch(const DraftStruct& batch, std::int64_t nowMs) {
     ValueDraft head = wireHead(batch, *RecordFormats::embedded().batch());
     const StructSpec& wireRecord = *head.root.spec->find("records")->structure;
     auto records = std::make_unique<DraftArray>();
-    std::int64_t base = 0;
+    DraftValue base = cloneValue(draftField(batch, "readBaseTimestamp"));
     for (const DraftValue& element : recordsOfBatch(batch)) {
         const std::int64_t time = integerOr(draftField(*structIn(element), "timestamp"), nowMs);
-        if (records->elements.empty()) {
-            base = integerOr(draftField(batch, "baseTimestamp"), time);
-            setDraftField(head.root, "baseTimestamp", base);
-        }
+        const std::int64_t baseTime = integerOr(base, time);
+        base = baseTime;
         auto record = std::make_unique<DraftStruct>(makeStruct(wireRecord));
         copyToWire(*structIn(element), BatchShape::Batch, *record);
-        setDraftField(*record, "timestampDelta",
-                      static_cast<std::int64_t>(static_cast<std::uint64_t>(time) - static_cast<std::uint64_t>(base)));
+        setDraftField(
+            *record, "timestampDelta",
+            static_cast<std::int64_t>(static_cast<std::uint64_t>(time) - static_cast<std::uint64_t>(baseTime)));
         records->elements.emplace_back(std::move(record));
     }
+    writeOverComputed(batch, "baseTimestamp", std::move(base), head.root);
     setDraftField(head.root, "records", std::move(records));
     return composeBatch(std::move(head), compressionFormOf(batch));
 }

@@ -9,6 +9,8 @@
 #include "ui/models/message/open_document.h"
 
 #include <QAbstractItemModelTester>
+#include <algorithm>
+#include <array>
 #include <gmock/gmock.h>
 #include <random>
 
@@ -155,12 +157,12 @@ TEST_F(DraftRecords, FlagsAreBitsOfTheAttributes) {
     set("[0].more.transactional", true);
     set("[0].compression", 3);
     EXPECT_EQ(BatchHeader::read(bytes()).attributes, 0x13);
-    set("[0].more.attributes", 0x100);
+    set("[0].more.attributes", 0x113);
     set("", arrayOf(bytes()));
     EXPECT_THAT(model.overrides(), ElementsAre(EndsWith("more.attributes")));
 }
 
-TEST_F(DraftRecords, AnotherWritersCompressionStaysUntilTheBatchIsEdited) {
+TEST_F(DraftRecords, AnotherWritersCompressionStaysWhileTheRecordsAreTheSame) {
     set("[0].compression", 1);
     const ByteBuffer own = bytes();
     ByteBuffer other = own;
@@ -170,9 +172,93 @@ TEST_F(DraftRecords, AnotherWritersCompressionStaysUntilTheBatchIsEdited) {
     EXPECT_EQ(text("[0].records[0].value"), "v0");
     EXPECT_EQ(bytes(), other);
     model.editor().resetToDefault(at("[0].crc"));
-    EXPECT_EQ(bytes(), own);
-    model.undo();
+    const ByteBuffer checked = bytes();
+    EXPECT_THAT(model.problems(), IsEmpty());
+    EXPECT_EQ(toHex(ByteView(checked).subspan(BatchHeader::kSize)), toHex(ByteView(other).subspan(BatchHeader::kSize)));
+    set("[0].records[0].value", QByteArray("v1"));
+    EXPECT_THAT(read(), ElementsAre(StartsWith("k0=v1@"), StartsWith("=null@")));
+    set("[0].records[0].value", QByteArray("v0"));
+    EXPECT_EQ(bytes(), checked);
+    while (model.canUndo() && bytes() != other) {
+        model.undo();
+    }
     EXPECT_EQ(bytes(), other);
+}
+
+TEST_F(DraftRecords, AnotherFramingOrCodecCompressesAgain) {
+    set("[0].compression", 2);
+    const ByteBuffer framed = bytes();
+    set("[0].more.framing", 1);
+    const ByteBuffer raw = bytes();
+    ASSERT_NE(raw, framed);
+    set("[0].compression", 4);
+    const ByteBuffer zstd = bytes();
+    set("", arrayOf(raw));
+    set("[0].more.framing", 0);
+    EXPECT_EQ(bytes(), framed);
+    set("[0].compression", 4);
+    EXPECT_EQ(bytes(), zstd);
+}
+
+class CapturedRecords : public DraftRecords {
+protected:
+    // Gzip as another writer's, with the right checksum.
+    ByteBuffer capture(int magic) {
+        constexpr std::size_t kOperatingSystemAt = 9;
+        open(kTwoRecords);
+        set("[0].more.format", magic);
+        set("[0].compression", 1);
+        ByteBuffer other = bytes();
+        const std::size_t gzipAt = asText(other).find("\x1f\x8b\x08");
+        other.at(gzipAt + kOperatingSystemAt) ^= 1U;
+        set("", arrayOf(other));
+        model.editor().resetToDefault(at("[0].crc"));
+        EXPECT_EQ(bytes().at(gzipAt + kOperatingSystemAt), other.at(gzipAt + kOperatingSystemAt));
+        return bytes();
+    }
+
+    void expectOnlyOwnBytesChange(const ByteBuffer& captured, const std::string& path) {
+        SCOPED_TRACE(path);
+        set("", arrayOf(captured));
+        const std::uint64_t start = contentSpan(model.node(at(""))).offset;
+        const std::array spans{model.node(at(path)).span(), model.node(at("[0].crc")).span()};
+        set(path, 4);
+        ByteBuffer changed = bytes();
+        ASSERT_EQ(changed.size(), captured.size());
+        EXPECT_EQ(changed.at(spans[0].end() - start - 1), 4);
+        for (const ByteSpan& span : spans) {
+            std::ranges::copy(ByteView(captured).subspan(span.offset - start, span.length),
+                              &changed.at(span.offset - start));
+        }
+        EXPECT_EQ(toHex(changed), toHex(captured));
+    }
+};
+
+TEST_F(CapturedRecords, AFieldOfABatchChangesOnlyItsBytesAndTheChecksum) {
+    const ByteBuffer captured = capture(2);
+    expectOnlyOwnBytesChange(captured, "[0].crc");
+    for (const std::string name :
+         {"baseOffset", "batchLength", "partitionLeaderEpoch", "magic", "attributes", "lastOffsetDelta",
+          "baseTimestamp", "maxTimestamp", "producerId", "producerEpoch", "baseSequence"}) {
+        expectOnlyOwnBytesChange(captured, "[0].more." + name);
+    }
+}
+
+TEST_F(CapturedRecords, AFieldOfAWrapperChangesOnlyItsBytesAndTheChecksum) {
+    const ByteBuffer captured = capture(1);
+    expectOnlyOwnBytesChange(captured, "[0].crc");
+    for (const std::string name : {"offset", "messageSize", "magic", "attributes", "timestamp"}) {
+        expectOnlyOwnBytesChange(captured, "[0].more." + name);
+    }
+}
+
+TEST_F(CapturedRecords, ABaseTimestampThatIsNoRecordsStaysTheBaseOfTheDeltas) {
+    ByteBuffer compacted = bytes();
+    compacted.at(BatchHeader::kSize + 2) = 2;  // the first record's timestamp delta is 1
+    set("", arrayOf(compacted));
+    model.editor().resetToDefault(at("[0].crc"));
+    EXPECT_THAT(read(), ElementsAre(EndsWith("@1700000000001"), EndsWith("@1700000000007")));
+    expectOnlyOwnBytesChange(bytes(), "[0].more.baseTimestamp");
 }
 
 TEST_F(DraftRecords, AFormatReportsWhatItDoesNotSend) {
