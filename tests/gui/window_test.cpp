@@ -167,6 +167,7 @@ TEST_F(ConnectedWindow, AllTopicsAreAskedForAsEachVersionSaysIt) {
     draft.setData(draft.indexOfPath(QStringLiteral("topics[0].name")).siblingAtColumn(TreeColumn::Value),
                   QStringLiteral("listed"));
     ASSERT_TRUE(sendAndWait("Send Metadata")) << "the broker makes the topic";
+    ASSERT_TRUE(draft.editor().removeElement(topics()));
     const auto chosen = [&](ListChoice choice, int version) {
         compose(kMetadata, version);
         draft.setData(topics().siblingAtColumn(TreeColumn::Value), static_cast<int>(choice));

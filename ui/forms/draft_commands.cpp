@@ -40,6 +40,12 @@ bool isBlobCell(const DraftModel& /*model*/, const QModelIndex& row) {
     return blobFormatOfCell(row) != BlobFormat::None;
 }
 
+// Where the row of a list edits a name, a single line replaces that name.
+bool takesPastedLines(const DraftModel& model, const QModelIndex& row) {
+    return model.takesElements(row) && !model.holdsRecords(row) &&
+           (model.valueIndex(row) == row || QGuiApplication::clipboard()->text().trimmed().contains(u'\n'));
+}
+
 // The tag section of the structure that a row is, or is a field of; invalid: the version has none there.
 QModelIndex tagsAround(const DraftModel& model, const QModelIndex& row) {
     for (const QModelIndex& structure : {row, row.parent()}) {
@@ -88,8 +94,7 @@ const QList<DraftCommands::Command>& DraftCommands::commands() {
          [](DraftCommands& c, Row r) { c.applyToAll(r); }},
         {RowCommand::AddMany, tr("Add multiple…"), [](Model m, Row r) { return m.isArray(r); },
          [](DraftCommands& c, Row r) { c.addMany(r); }},
-        {RowCommand::PasteLines, tr("Paste lines as elements"),
-         [](Model m, Row r) { return m.takesElements(r) && !m.holdsRecords(r); },
+        {RowCommand::PasteLines, tr("Paste lines as elements"), takesPastedLines,
          [](DraftCommands& c, Row r) { c.m_model.editor().addLines(r, QGuiApplication::clipboard()->text()); }},
         {RowCommand::Duplicate, tr("Duplicate"), [](Model m, Row r) { return m.isElement(r); },
          [](DraftCommands& c, Row r) { c.m_tree.openNew(c.m_model.editor().duplicate(r)); }},

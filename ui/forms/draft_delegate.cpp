@@ -269,7 +269,7 @@ void DraftDelegate::paintBytesCell(QPainter& painter, const QStyleOptionViewItem
     const bool isExpanded = model.hasChildren(row) && tree.isExpanded(row);
     QList<RowByte> bytes = rowBytes(*model.document(), node, isExpanded);
     if (const QModelIndex value = model.valueIndex(row);
-        isExpanded && tree.isRowHidden(value.row(), row) && value != row) {
+        isExpanded && tree.isRowHidden(value.row(), value.parent()) && value != row) {
         bytes += rowBytes(*model.document(), model.node(value), false);
     }
     // A big-endian number changes at its end.
@@ -343,11 +343,16 @@ QWidget* DraftDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
                                      const QModelIndex& index) const {
     auto* self = const_cast<DraftDelegate*>(this);
     auto holder = std::make_shared<QWidget*>(nullptr);
-    QWidget* editor = makeFieldEditor(parent, index, [self, holder] {
+    QWidget* editor = makeFieldEditor(parent, index, [self, holder, cell = QPersistentModelIndex(index)] {
         // A hidden editor has been released by its view.
         if (*holder != nullptr && (*holder)->property(kFilled).toBool() && !(*holder)->isHidden()) {
             (*holder)->setProperty(kEdited, true);
+            const QVariant kind = cell.data(EditorRole);
             Q_EMIT self->commitData(*holder);
+            // A list that got its first element now edits that element's name.
+            if (cell.isValid() && cell.data(EditorRole) != kind) {
+                Q_EMIT self->closeEditor(*holder);
+            }
         }
     });
     *holder = editor;

@@ -4,6 +4,7 @@
 #include "ui/forms/cell_keys.h"
 #include "ui/forms/field_editors.h"
 #include "ui/forms/row_bytes.h"
+#include "ui/models/draft/draft_assistance.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/tables/field_columns.h"
 #include "ui/widgets/tables/minor_rows.h"
@@ -20,6 +21,12 @@ namespace {
 constexpr int kMaxOpenedRows = 60;
 constexpr int kMostMeasuredRows = 100;
 constexpr int kMinRowBytes = 2;
+
+bool startsName(const QKeyEvent& event) {
+    const QString text = event.text();
+    return !text.isEmpty() && (text[0].isLetterOrNumber() || text[0] == u'_') &&
+           !event.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
+}
 
 }  // namespace
 
@@ -142,7 +149,10 @@ QModelIndex DraftTree::nextField(bool isForward) {
         const bool isEmptyList = m_model.takesElements(row) && !m_model.hasChildren(row);
         const bool hasValue = value.flags().testAnyFlags(Qt::ItemIsEditable | Qt::ItemIsUserCheckable) &&
                               !row.data(HasEmbeddedRole).toBool();
-        if (isEmptyList || hasValue) {
+        const QModelIndex edited = m_model.valueIndex(row);
+        const bool isRepeatedBelow =
+            edited != row && !edited.data(IsMinorRole).toBool() && !row.data(StartsCollapsedRole).toBool();
+        if (isEmptyList || (hasValue && !isRepeatedBelow)) {
             return value;
         }
     }
@@ -154,19 +164,20 @@ QModelIndex DraftTree::moveCursor(CursorAction action, Qt::KeyboardModifiers mod
                                                         : QTreeView::moveCursor(action, modifiers);
 }
 
-// The first row is the header, which is current only if the body has no field.
+// The subject, else the first field. The first row is the header, which is current only if the body has no field.
 void DraftTree::selectFirstField() {
     if (rootIndex().isValid()) {
         goTo(indexAt({}));
         return;
     }
-    goTo(m_model.index(0, 0));
-    goTo(nextField(true));
-    scrollToMainField();
-    if (visualRect(currentIndex()).top() < 0) {
-        const QModelIndex produced = m_model.indexOfPath(QStringLiteral("topicData[0]"));
-        goTo(produced.isValid() ? produced : m_model.indexOfPath(QStringLiteral("topics[0]")));
+    if (const QModelIndex subject = subjectOfForm(m_model); subject.isValid()) {
+        goTo(subject);
+    } else {
+        goTo(m_model.index(0, 0));
+        goTo(nextField(true));
     }
+    scrollToMainField();
+    scrollTo(currentIndex());
 }
 
 void DraftTree::focusInEvent(QFocusEvent* event) {
@@ -232,7 +243,7 @@ bool DraftTree::edit(const QModelIndex& index, EditTrigger trigger, QEvent* even
     return QTreeView::edit(index, trigger, event);
 }
 
-// The first cell of a new row that can be edited.
+// The name in a new row, else its first cell that can be edited.
 void DraftTree::openNew(const QModelIndex& index) {
     if (!index.isValid()) {
         return;
@@ -241,6 +252,10 @@ void DraftTree::openNew(const QModelIndex& index) {
         expand(index.siblingAtRow(0));
     }
     openFirstRows(index);
+    if (const QModelIndex name = subjectNameBelow(m_model, index); name.isValid()) {
+        goTo(name);
+        return;
+    }
     QModelIndex cell = index;
     if (m_model.hasChildren(index) && !m_model.valueIndex(index).data(IsMinorRole).toBool()) {
         for (int row = 0; row < m_model.rowCount(index); ++row) {
@@ -314,10 +329,24 @@ bool DraftTree::event(QEvent* event) {
     return QTreeView::event(event);
 }
 
+// Typing needs a field: the subject if no row is current, and a first element in an empty list.
+void DraftTree::prepareTyping() {
+    if (!currentIndex().isValid()) {
+        selectFirstField();
+    }
+    const QModelIndex row = currentIndex().siblingAtColumn(TreeColumn::Field);
+    if (!isEditing() && m_model.takesElements(row) && !m_model.hasChildren(row) && !m_model.holdsRecords(row)) {
+        openNew(m_model.editor().addElement(row));
+    }
+}
+
 void DraftTree::keyPressEvent(QKeyEvent* event) {
     const bool isReturn = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (isReturn && state() == EditingState) {
         return;  // it ends the editor, which passes it on
+    }
+    if (startsName(*event)) {
+        prepareTyping();
     }
     const QModelIndex row = currentIndex().siblingAtColumn(TreeColumn::Field);
     if (m_commands.runKey(*event, row)) {

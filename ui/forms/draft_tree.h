@@ -51,6 +51,7 @@ protected:
 private:
     void setUpReset();
     void scrollToMainField();
+    void prepareTyping();
     QModelIndex nextField(bool isForward);
     void openFirstRows(const QModelIndex& top = {});
     void setHoveredRow(const QModelIndex& index);

@@ -4,12 +4,14 @@
 #include "core/schema/overlays/field_meaning.h"
 #include "core/schema/overlays/struct_rules.h"
 #include "core/text/readable_value.h"
+#include "core/value/draft/draft_defaults.h"
 #include "core/value/draft/draft_elements.h"
 #include "core/value/element_key.h"
 #include "ui/models/base/value_format.h"
 #include "ui/models/draft/batch_form.h"
 #include "ui/models/draft/draft_rows.h"
 
+#include <algorithm>
 #include <map>
 
 namespace brokerscope {
@@ -37,7 +39,76 @@ std::string completionList(const DraftModel& model, const QModelIndex& index) {
     return list != lists.end() ? list->second : std::string();
 }
 
+// Whether a field names what a message is about: a topic, group, transaction, resource or user.
+bool isSubjectField(const StructSpec& structure, const FieldSpec& field, int version) {
+    const std::string_view entity = fieldEntity(field);
+    if (entity == "topicId") {
+        const FieldSpec* name = fieldOfEntity(structure, "topicName");
+        return name == nullptr || !name->versions.contains(version);
+    }
+    if (entity == "transactionalId") {
+        return field.nullableVersions.isEmpty();  // Produce is about its topic
+    }
+    const StructRule& rule = ruleOfStruct(structure);
+    const bool isLastKey = !rule.key.empty() && rule.key.back() == field.jsonName;
+    return field.type == FieldType::String &&
+           (entity == "topicName" || entity == "groupId" || isLastKey || rule.completions.contains(field.jsonName));
+}
+
+bool hasSubjectName(const DraftModel& model, const DraftRow& row) {
+    const DraftRow& owner = row.kind == RowKind::Element ? *row.parent->parent : *row.parent;
+    return !isArray(row) && isSubjectField(*owner.structure, *row.field, model.version());
+}
+
+// A list that would have the name, an optional transactional id, or the node that a controller's API is about. An
+// optional node has the default -1.
+bool replacesSubjectName(const DraftModel& model, const DraftRow& row) {
+    if (row.kind != RowKind::Field) {
+        return false;
+    }
+    if (!isArray(row)) {
+        const std::string_view entity = fieldEntity(*row.field);
+        return entity == "transactionalId" || (entity == "brokerId" && defaultInteger(*row.field) >= 0);
+    }
+    if (row.structure == nullptr) {
+        return isSubjectField(*row.parent->structure, *row.field, model.version());
+    }
+    return std::ranges::any_of(row.structure->fields, [&](const FieldSpec& field) {
+        return isSubjectField(*row.structure, field, model.version());
+    });
+}
+
+// Of an array, only the first element is searched.
+QModelIndex firstFieldBelow(const DraftModel& model, const QModelIndex& parent,
+                            bool (*matches)(const DraftModel&, const DraftRow&)) {
+    for (int position = 0; position < model.rowCount(parent); ++position) {
+        const QModelIndex child = model.index(position, 0, parent);
+        const DraftRow& row = *model.rowOf(child);
+        if (row.isHeader || row.kind == RowKind::Tags || row.embedding != nullptr || hasEmbedded(row) ||
+            !child.data(InVersionRole).toBool()) {
+            continue;
+        }
+        if (row.field != nullptr && matches(model, row)) {
+            return child;
+        }
+        if (const QModelIndex found = firstFieldBelow(model, child, matches);
+            found.isValid() || row.kind == RowKind::Element) {
+            return found;
+        }
+    }
+    return {};
+}
+
 }  // namespace
+
+QModelIndex subjectNameBelow(const DraftModel& model, const QModelIndex& row) {
+    return firstFieldBelow(model, row, hasSubjectName);
+}
+
+QModelIndex subjectOfForm(const DraftModel& model) {
+    const QModelIndex name = subjectNameBelow(model, {});
+    return name.isValid() ? name : firstFieldBelow(model, {}, replacesSubjectName);
+}
 
 QStringList fieldCompletions(const DraftModel& model, const QModelIndex& field) {
     const FieldSpec* spec = model.rowOf(field)->field;

@@ -6,6 +6,11 @@
 
 namespace brokerscope {
 
+// The first name of a topic, group, transaction, resource or user below a row. Invalid: there is none.
+QModelIndex subjectNameBelow(const DraftModel& model, const QModelIndex& row);
+// What the message is about: such a name, else the empty list that would have one, or an id. Invalid: nothing.
+QModelIndex subjectOfForm(const DraftModel& model);
+
 // What a form offers because the overlays say what its fields mean. GUI thread.
 
 // The known names that a field takes.

@@ -5,7 +5,6 @@
 #include "core/schema/overlays/field_meaning.h"
 #include "core/value/draft/draft_defaults.h"
 #include "core/value/draft/draft_emptiness.h"
-#include "core/value/element_key.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/models/base/copied_text.h"
 #include "ui/models/base/value_format.h"
@@ -92,7 +91,7 @@ QString DraftCells::compactText(DraftRow& row, int column) const {
     if (const auto name = column == TreeColumn::Field ? embeddedName(row) : std::nullopt) {
         return *name;
     }
-    if (DraftRow& value = m_draft.valueRow(row); &value != &row && column == TreeColumn::Value) {
+    if (DraftRow& value = column == TreeColumn::Value ? m_draft.valueRow(row) : row; &value != &row) {
         return withMeaning(compactText(value, column), overrideText(row));
     }
     QString plain = text(row, column);
@@ -116,9 +115,6 @@ QString DraftCells::compactText(DraftRow& row, int column) const {
     }
     if (only != nullptr) {
         return withMeaning(label.isEmpty() ? valueText(*only) : label, overrideText(row));
-    }
-    if (const NodeRef value = label.isEmpty() ? NodeRef() : elementValue(m_nodes.nodeOf(row)); value.isValid()) {
-        return valueText(*m_nodes.rowOf(value));
     }
     if (!label.isEmpty()) {
         return text(row, TreeColumn::Field);

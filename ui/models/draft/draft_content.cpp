@@ -1,5 +1,6 @@
 #include "ui/models/draft/draft_content.h"
 
+#include "core/schema/overlays/struct_rules.h"
 #include "core/value/draft/draft_defaults.h"
 #include "ui/models/draft/draft_size.h"
 
@@ -8,10 +9,37 @@
 namespace brokerscope {
 namespace {
 
-bool leadsToRecords(const StructSpec& structure) {
-    return std::ranges::any_of(structure.fields, [](const FieldSpec& field) {
-        return field.structure != nullptr ? leadsToRecords(*field.structure) : field.type == FieldType::Records;
-    });
+// Which of several keys stands for an element: its name, else its id, else a number or a type.
+enum class KeyRank : std::uint8_t { Name, Id, Other, None };
+
+KeyRank keyRankOf(const StructSpec& structure, const FieldSpec& field) {
+    if (!isKeyField(structure, field)) {
+        return KeyRank::None;
+    }
+    if (field.type == FieldType::String && !field.jsonName.ends_with("Type")) {
+        return KeyRank::Name;
+    }
+    return field.type == FieldType::Uuid ? KeyRank::Id : KeyRank::Other;
+}
+
+// The only element of an array shows its key. One of several is named after its key, and shows its value if it has one.
+DraftRow* shownChild(const DraftContent& draft, DraftRow& element) {
+    const bool showsValue = !draft.folding.isFolded(element);
+    DraftRow* key = nullptr;
+    KeyRank best = KeyRank::None;
+    for (const auto& child : draft.rows->childrenOf(element)) {
+        if (child->kind != RowKind::Field || !draft.isInVersion(*child)) {
+            continue;
+        }
+        if (showsValue && child->field->jsonName == ruleOfStruct(*element.structure).value) {
+            return child.get();
+        }
+        if (const KeyRank rank = keyRankOf(*element.structure, *child->field); rank < best) {
+            best = rank;
+            key = child.get();
+        }
+    }
+    return key;
 }
 
 // In which structure the override of a row stands, and at what number there.
@@ -127,26 +155,26 @@ bool DraftContent::asksForTopic(const DraftRow& row) const {
     return name != nullptr && isInVersion(row);
 }
 
-// A record's header stands for its value. On the way to records, a compact form saves two rows: a topic or partition
-// stands for its name or number.
+// A record's header stands for its value. In a compact form, an element stands for the field that it shows.
 DraftRow& DraftContent::valueRow(DraftRow& row) const {
     if (isRecordHeader(row)) {
         return *rows->childrenOf(row).back();
     }
-    if (!folding.isCompact || row.field == nullptr || row.field->structure == nullptr || row.embedding != nullptr ||
-        !leadsToRecords(*row.field->structure)) {
+    if (!folding.isCompact || row.field == nullptr || row.field->structure == nullptr || isBatch(row) ||
+        isInBatchRow(row)) {
         return row;
     }
     DraftRow* element = row.kind == RowKind::Element ? &row : folding.foldedChild(*rows, row);
-    if (element == nullptr) {
+    DraftRow* shown = element != nullptr ? shownChild(*this, *element) : nullptr;
+    if (shown == nullptr) {
         return row;
     }
-    for (const auto& child : rows->childrenOf(*element)) {
-        if (child->kind == RowKind::Field && isInVersion(*child)) {
-            return child->structure == nullptr && !isArray(*child) ? *child : row;
-        }
-    }
-    return row;
+    DraftRow& value = valueRow(*shown);  // the key of a quota is an array
+    return value.structure == nullptr && !isArray(value) ? value : row;
+}
+
+DraftRow& DraftContent::nullRow(DraftRow& row) const {
+    return isArray(row) ? row : valueRow(row);
 }
 
 BatchShape DraftContent::shapeOf(const DraftRow& row) const {

@@ -36,6 +36,7 @@ struct DraftContent {
     bool isInVersion(const DraftRow& row) const;
     bool asksForTopic(const DraftRow& row) const;
     DraftRow& valueRow(DraftRow& row) const;        // whose value the row shows and edits; mostly itself
+    DraftRow& nullRow(DraftRow& row) const;         // the same for null, which an array keeps to itself
     BatchShape shapeOf(const DraftRow& row) const;  // of a batch, or of a row in one
     std::vector<std::shared_ptr<const MessageSpec>> embeddable(const DraftRow& row) const;
     const FieldOverride* overrideOf(const DraftRow& row) const;

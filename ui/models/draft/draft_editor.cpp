@@ -150,7 +150,7 @@ void DraftEditor::setInvalidInput(DraftRow& row, const std::optional<InvalidInpu
 }
 
 bool DraftEditor::setNull(const QModelIndex& index, bool null) {
-    DraftRow* row = index.isValid() ? &m_draft.valueRow(*m_model.rowOf(index)) : nullptr;
+    DraftRow* row = index.isValid() ? &m_draft.nullRow(*m_model.rowOf(index)) : nullptr;
     if (row == nullptr || row->kind != RowKind::Field || m_draft.rows->isNull(*row) == null) {
         return false;
     }

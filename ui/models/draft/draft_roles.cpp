@@ -25,12 +25,21 @@ QString rowHelp(const DraftRows& rows, const DraftRow& row) {
     return row.field != nullptr ? FieldTexts::help(rows.message(row), *row.field) : QString();
 }
 
-// Where a row edits the value of one of its children, that child answers these.
-bool isRoleOfValue(int role) {
-    constexpr auto kRoles = std::to_array<int>({Qt::EditRole, kCopyRole, EditTextRole, EditorRole, IsNullRole,
-                                                NullableRole, EntityRole, InvalidInputRole, BlobFormatRole, LeastRole,
-                                                GreatestRole, ChoicesRole, IsPlaceholderRole, OwnRemarksRole});
-    return std::ranges::count(kRoles, role) > 0;
+// Where a row edits the value of one of its children, that child has the data of that value.
+const DraftRow& rowOfRole(const DraftContent& draft, DraftRow& row, int role) {
+    constexpr auto kValueRoles =
+        std::to_array<int>({Qt::EditRole, kCopyRole, EditTextRole, EditorRole, EntityRole, InvalidInputRole,
+                            BlobFormatRole, LeastRole, GreatestRole, ChoicesRole, IsPlaceholderRole, OwnRemarksRole});
+    if (role == IsNullRole || role == NullableRole) {
+        return draft.nullRow(row);
+    }
+    return std::ranges::contains(kValueRoles, role) ? draft.valueRow(row) : row;
+}
+
+bool leadsToRecords(const StructSpec& structure) {
+    return std::ranges::any_of(structure.fields, [](const FieldSpec& field) {
+        return field.structure != nullptr ? leadsToRecords(*field.structure) : field.type == FieldType::Records;
+    });
 }
 
 Loss lossOfRow(const DraftContent& draft, const DraftRow& row) {
@@ -160,8 +169,9 @@ QVariant nodeData(const DraftContent& draft, const DraftRow& row, int role) {
 }
 
 bool isMinorRow(const DraftContent& draft, const DraftRow& row) {
+    // Records need the room, so the topic and the partition above them have only the rows of their elements.
     if (row.kind == RowKind::Field && row.embedding == nullptr && draft.overrideOf(row) == nullptr &&
-        &draft.valueRow(*row.parent) == &row) {
+        &draft.valueRow(*row.parent) == &row && leadsToRecords(*row.parent->structure)) {
         return true;
     }
     if (row.kind == RowKind::Section || row.kind == RowKind::Element || draft.overrideOf(row) != nullptr) {
@@ -177,7 +187,7 @@ bool isMinorRow(const DraftContent& draft, const DraftRow& row) {
 }  // namespace
 
 QVariant draftRoleData(const DraftContent& draft, DraftRow& cellRow, int column, int role) {
-    const DraftRow& row = isRoleOfValue(role) ? draft.valueRow(cellRow) : cellRow;
+    const DraftRow& row = rowOfRole(draft, cellRow, role);
     const bool isValue = column == TreeColumn::Value;
     switch (role) {
         case StableNameRole:

@@ -5,11 +5,13 @@
 #include "core/value/json_reader.h"
 #include "core/value/json_writer.h"
 #include "tests/unit/core/net/stub_server.h"
+#include "ui/forms/draft_form.h"
 #include "ui/models/message/comparison_model.h"
 #include "ui/pages/compose/collections/collection_model.h"
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/compose_panes.h"
+#include "ui/pages/compose/request/request_pane.h"
 #include "ui/pages/compose/request/tab_controller.h"
 #include "ui/pages/compose/request/target_box.h"
 #include "ui/pages/compose/request_tools.h"
@@ -25,6 +27,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
+#include <QTreeView>
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -341,6 +344,21 @@ TEST_F(TwoClusters, RunAllListsWhatDiffersAndCapturesPerCluster) {
               "old did not get 1 request: it gets no write, and nothing that follows one in a folder.");
     EXPECT_THAT(m_own.requests(), ::testing::ElementsAre(HasSubstr("ListGroups v3"), HasSubstr(kOwnTopicId)));
     EXPECT_THAT(m_second.requests(), ::testing::ElementsAre(HasSubstr("ListGroups v3")));
+}
+
+TEST_F(TwoClusters, ANewTabOfTheSameApiStartsOnItsSubject) {
+    page().chooseApi(api_key::kListOffsets);
+    page().request().form().goTo(QStringLiteral("isolationLevel"));
+    page().tabs().addNew();
+    QTreeView& form = *page().request().form().view();
+    QTest::keyClick(&form, Qt::Key_L);
+    EXPECT_EQ(page()
+                  .draft()
+                  .indexOfPath(QStringLiteral("topics[0].name"))
+                  .siblingAtColumn(TreeColumn::Value)
+                  .data(Qt::EditRole)
+                  .toString(),
+              u"l");
 }
 
 }  // namespace

@@ -1,13 +1,12 @@
 #include "ui/pages/compose/request/tab_controller.h"
 
 #include "core/exchange/brokers/named_topic_ids.h"
-#include "core/exchange/brokers/node_values.h"
 #include "core/schema/definitions/api_keys.h"
-#include "core/schema/overlays/struct_rules.h"
 #include "core/text/exchanges/cell_text.h"
 #include "ui/forms/bytes_editor.h"
 #include "ui/forms/draft_form.h"
 #include "ui/models/base/pool_release.h"
+#include "ui/models/draft/draft_assistance.h"
 #include "ui/pages/compose/request/delivery_bar.h"
 #include "ui/pages/compose/request/request_pane.h"
 #include "ui/pages/compose/request/target_box.h"
@@ -31,27 +30,14 @@ InvalidFields invalidFieldsOf(const std::vector<StoredInput>& inputs) {
     return fields;
 }
 
-// The first name in a request: its group, topic or resource.
-std::string requestSubject(const NodeRef& node, const CellText& text, bool isResponse) {
-    if (!node.isValid() || node.isNull()) {
+// Empty unless the subject is a name that has been set.
+std::string subjectText(const DraftModel& draft, const CellText& text) {
+    const NodeRef node = draft.node(subjectOfForm(draft));
+    if (!node.isValid() || node.isNull() || (node.kind() != NodeKind::String && node.kind() != NodeKind::Uuid) ||
+        std::ranges::all_of(node.content(), [](std::uint8_t byte) { return byte == 0; })) {
         return {};
     }
-    if (node.kind() == NodeKind::String || node.kind() == NodeKind::Uuid) {
-        const bool isUnset = std::ranges::all_of(node.content(), [](std::uint8_t byte) { return byte == 0; });
-        const NodeRef owner = node.parent();
-        const bool isKey =
-            owner.elementIndex() >= 0 && isKeyField(*owner.field()->spec->structure, *node.field()->spec);
-        const std::string_view entity = fieldEntity(*node.field()->spec);
-        const bool isName = isResponse ? entity.starts_with("topic") || entity.starts_with("groupId")
-                                       : isKey || node.elementIndex() >= 0 || !entity.empty();
-        return isName && !isUnset ? text.value(node) : std::string();
-    }
-    const std::size_t count = node.kind() == NodeKind::Array ? 1 : node.childCount();
-    std::string subject;
-    for (std::size_t i = 0; i < count && subject.empty(); ++i) {
-        subject = requestSubject(node.child(i), text, isResponse);
-    }
-    return subject;
+    return text.value(node);
 }
 
 }  // namespace
@@ -238,6 +224,9 @@ void TabController::loadDraft(RequestTab& tab) {
     ValueDraft body = request->body ? request->body->clone() : m_current.example(tab.apiKey, tab.version);
     tab.draft = model.makeContent(std::move(header), std::move(body), tab.version);
     model.setContent(tab.draft);
+    if (tab.isExampleNew) {
+        m_request.form().view()->setCurrentIndex({});  // it starts on its subject, not on the last tab's row
+    }
     if (request->raw) {
         m_request.openFrame(*request->raw);
     } else {
@@ -292,9 +281,10 @@ void TabController::followEdit() {
     }
     const DraftModel& draft = m_current.draft();
     m_current->version = draft.version();
-    const auto frame = m_current.isEditingBytes() ? nullptr : draft.preview();
-    m_current->stored.subject = requestSubject(frame != nullptr ? bodyOf(frame) : NodeRef(),
-                                               {&draft.registry(), topicLookup(m_current.names())}, draft.isResponse());
+    m_current->stored.subject.clear();
+    if (!m_current.isEditingBytes()) {
+        m_current->stored.subject = subjectText(draft, {&draft.registry(), topicLookup(m_current.names())});
+    }
     if (draft.canUndo() && !m_current.isEditingBytes()) {
         keepCurrent();
     } else {
