@@ -516,6 +516,7 @@ void ComposePage::setUpSending() {
 }
 
 void ComposePage::updateSendState() {
+    m_command->showSecondButton();
     m_header->setOverrideCount(isEditingBytes() ? 0 : m_draft.overrides().size());
     if (m_command->isBusy()) {
         m_header->setSendState(ComposeHeader::SendState::InFlight);

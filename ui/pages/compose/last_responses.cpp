@@ -1,5 +1,7 @@
 #include "ui/pages/compose/last_responses.h"
 
+#include "core/exchange/brokers/node_values.h"
+#include "core/workbench/mutation.h"
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/compose/history/request_history.h"
 #include "ui/pages/compose/request/tab_controller.h"
@@ -20,6 +22,12 @@ HistoryId historyIdOf(const StoredExchange& sent, const std::vector<HistorySumma
                summary.broker.toString() == sent.broker;
     });
     return found != history.end() ? found->id : HistoryId::None;
+}
+
+bool wasWrite(const SchemaRegistry& registry, const SendResult& sent) {
+    const Exchange& exchange = *sent.exchange;
+    const NodeRef body = sent.request != nullptr ? bodyOf(sent.request) : NodeRef();
+    return changesOf(registry, exchange.apiKey.value_or(-1), exchange.apiVersion.value_or(-1), body).has_value();
 }
 
 }  // namespace
@@ -78,7 +86,7 @@ void LastResponses::restore(const SharedTab& tab, TabResponse response) {
     if (response.result.exchange->isRequestMasked) {
         note.append(tr("Enter the request's secrets again before sending."));
     }
-    if (!tab->stored.alsoSendTo.empty()) {
+    if (!tab->stored.alsoSendTo.empty() && !wasWrite(m_current.context().registry(), response.result)) {
         note.append(tr("The second cluster's response is not stored, and may have differed."));
     }
     if (tab->isPastStep) {

@@ -41,7 +41,6 @@ SendCommand::SendCommand(CurrentTab& current, RequestSender& sender, ClusterAcce
     parts.tools.setSeriesGuard(std::bind_front(&SendCommand::holdsSeriesBack, this));
     connect(&parts.header.target(), &TargetBox::otherClusterSelected, this, &SendCommand::setSecondCluster);
     connect(&access, &ClusterAccess::othersChanged, this, &SendCommand::showSecondCluster);
-    connect(&current.draft(), &DraftModel::draftChanged, this, &SendCommand::showSecondButton);
     connect(&sender, &RequestSender::pairFinished, this, &SendCommand::showPair);
     connect(&parts.tabs, &TabController::currentChanged, this, [this] {
         stopConnecting();

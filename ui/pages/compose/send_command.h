@@ -40,6 +40,7 @@ public:
     void cancel();
     bool isBusy() const { return m_connecting.has_value() || m_current->isSending(); }
     void setSecondCluster(const QString& profileId);  // of the current tab; empty: none
+    void showSecondButton();                          // after an edit, which can make the request a write
 
 Q_SIGNALS:
     void busyChanged();
@@ -49,7 +50,6 @@ Q_SIGNALS:
 
 private:
     void showSecondCluster();
-    void showSecondButton();
     void connectThen(const QString& secondId, const std::function<void()>& then);
     void stopConnecting();
     void sendConnected();

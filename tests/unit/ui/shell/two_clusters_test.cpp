@@ -361,5 +361,23 @@ TEST_F(TwoClusters, ANewTabOfTheSameApiStartsOnItsSubject) {
               u"l");
 }
 
+TEST_F(TwoClusters, OnlyARestoredReadMissesTheSecondResponse) {
+    const auto restoredNote = [this] {
+        startTheProgram();
+        EXPECT_TRUE(QTest::qWaitFor([this] { return page().tab().response() != nullptr; }));
+        return page().tab().responses.empty() ? std::string()
+                                              : page().tab().responses.front().restoredNote.toStdString();
+    };
+    openProduce();
+    addSecond();
+    sendUntilAsked();
+    confirmUntil(1);
+    EXPECT_THAT(restoredNote(), ::testing::AllOf(HasSubstr("Sent on"), ::testing::Not(HasSubstr("second cluster"))));
+    page().chooseApi(api_key::kListGroups);
+    addSecond();
+    sendToBoth();
+    EXPECT_THAT(restoredNote(), HasSubstr("second cluster's response is not stored"));
+}
+
 }  // namespace
 }  // namespace brokerscope

@@ -219,7 +219,7 @@ void CollectionRunner::askForChanges(const std::shared_ptr<const Collection>& co
                       plannedCollection(collection, prepared.variables, context),
                       requestCount(*collection) > 1 ? tr("Run requests") : tr("Run request")};
     if (m_second != nullptr) {
-        own.requests = adaptedRequests(std::move(own.requests), m_second->adaptToOwn());
+        own.requests = m_second->withCommonVersions(std::move(own.requests));
         own.refusal = m_second->clusters.own.failure;
         own.warning = tr("Writes are not sent to %1.").arg(m_second->clusters.second.label.name);
     }

@@ -42,6 +42,16 @@ AdaptRequest SecondRun::adaptToOwn() const {
     };
 }
 
+PlannedRequests SecondRun::withCommonVersions(PlannedRequests requests) const {
+    return [pair = clusters, requests = std::move(requests)] {
+        std::optional<PlannedRequest> next = requests();
+        if (next) {
+            useCommonVersion(pair, next->request);
+        }
+        return next;
+    };
+}
+
 bool SecondRun::isWrite(std::string_view path) const {
     return std::ranges::contains(prepared.changes, path, &CollectionChange::path);
 }
@@ -82,16 +92,6 @@ SecondRun planSecondRun(const ReadCollection& read, CollectionTerms terms, const
         }
     }
     return run;
-}
-
-PlannedRequests adaptedRequests(PlannedRequests requests, AdaptRequest adapt) {
-    return [requests = std::move(requests), adapt = std::move(adapt)] {
-        std::optional<PlannedRequest> next = requests();
-        while (next && !adapt(next->request, next->origin.label)) {
-            next = requests();
-        }
-        return next;
-    };
 }
 
 std::function<DifferenceCounts(const CancelToken&)>

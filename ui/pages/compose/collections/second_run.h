@@ -19,16 +19,14 @@ struct SecondRun {
     QString refusal;                                     // why it cannot run there
 
     bool isWrite(std::string_view path) const;
-    // Both give the requests without a version the newest common one.
+    // All three give the requests without a version the newest common one.
+    PlannedRequests withCommonVersions(PlannedRequests requests) const;
     AdaptRequest adaptToOwn() const;
     AdaptRequest adaptToSecond() const;  // refuses the writes
 };
 
 // `terms` are those of the own cluster, with what earlier requests have captured on the second. Reads files.
 SecondRun planSecondRun(const ReadCollection& read, CollectionTerms terms, const ClusterPair& clusters);
-
-// Without the requests that `adapt` refuses.
-PlannedRequests adaptedRequests(PlannedRequests requests, AdaptRequest adapt);
 
 // Work for the pool, which counts the real differences of each file that both clusters have responded to. GUI thread.
 using DifferenceCounts = std::map<std::string, std::size_t>;

@@ -195,11 +195,7 @@ void ResponsePanel::showClusters(const TabResponse& shown, const TabResponse* co
     const SendResult& other = counterpart->result;
     const SchemaRegistry& registry = m_context.registry();
     const std::string line = summaryOf(other, m_counterpartSummary);
-    QString info = line.empty() ? outcomeText(registry, *other.exchange) : QString::fromStdString(line);
-    if (const WriteOutcome write = writeOutcomeOf(registry, other);
-        other.exchange->failure && write == WriteOutcome::Unknown) {
-        info = QString::fromUtf8(writeOutcomeText(write));
-    }
+    const QString info = line.empty() ? outcomeText(registry, *other.exchange) : QString::fromStdString(line);
     m_meaning->setNextStep(
         (m_meaning->nextStep() + u'\n' + tr("%1: %2").arg(counterpart->cluster.name, visibleText(info))).trimmed());
     if (hasProblem(*other.exchange) && m_meaning->kind() != StatusKind::Error) {

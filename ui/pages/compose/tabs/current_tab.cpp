@@ -1,10 +1,12 @@
 #include "ui/pages/compose/tabs/current_tab.h"
 
+#include "core/codec/frame_size.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/frame_facts.h"
 #include "core/exchange/summary/message_entities.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/value/json_writer.h"
+#include "core/workbench/mutation.h"
 #include "core/workbench/raw_request.h"
 #include "ui/models/draft/embedded_values.h"
 #include "ui/parts/cluster_names.h"
@@ -97,9 +99,29 @@ ByteBuffer CurrentTab::frame() const {
     return decoded != nullptr ? *decoded->bytes : ByteBuffer();
 }
 
+bool CurrentTab::isWrite() const {
+    const auto shown = tree();
+    const FrameFacts facts = shown != nullptr ? frameFacts(*shown->bytes) : FrameFacts();
+    if (!facts.apiKey || !facts.apiVersion) {
+        return true;
+    }
+    const bool isOfShownApi =
+        isEditingBytes() || (facts.apiKey == m_draft.body().spec->apiKey && facts.apiVersion == m_draft.version());
+    if (isOfShownApi && changesOf(m_context.registry(), *facts.apiKey, *facts.apiVersion, bodyOf(shown))) {
+        return true;
+    }
+    // Overrides and header fields can make the form's bytes another request, and edited bytes can hold several.
+    bool isReadAsShown = facts.sizePrefix == std::ssize(*shown->bytes) - std::int64_t{kFrameSizeBytes};
+    if (!isEditingBytes()) {
+        isReadAsShown = isOfShownApi && !m_draft.writtenHeader().headerVersion && m_draft.overrides().empty();
+    }
+    return !isReadAsShown &&
+           changeByRawBytes(m_context.registry(), *shown->bytes, {{}, true}, m_context.limits()).has_value();
+}
+
 QString CurrentTab::secondClusterId() const {
     const std::string& selected = tab()->stored.alsoSendTo;
-    if (selected.empty() || changeByRawBytes(context().registry(), frame(), {{}, true}, context().limits())) {
+    if (selected.empty() || isWrite()) {
         return {};
     }
     return QString::fromStdString(selected);

@@ -48,6 +48,8 @@ public:
     bool isRoutineStep() const;                     // an unedited step that only continues what the user has confirmed
     std::shared_ptr<const ValueTree> tree() const;  // of the frame to send; null: the draft is empty
     ByteBuffer frame() const;
+    // As changeByRawBytes() of that frame. It decodes only a read whose bytes may not be what its tree shows.
+    bool isWrite() const;
     // The profile that also gets the request. Empty: the tab has none, or the request is a write.
     QString secondClusterId() const;
     QString sentApiName() const;  // edited bytes and header fields may name another API than the selected one

@@ -141,10 +141,10 @@ void RequestSender::startPair(SendRequest request) {
     }
     const std::array sendings{ownRefusal.isEmpty() ? m_workbench.send(std::move(request)) : refusedSending(ownRefusal),
                               tab->sendingToSecond};
-    const auto ended = [this, tab, sendings, clusters = *m_clusters, sent = m_current.frame(),
+    const auto ended = [this, tab, sendings, clusters = *m_clusters,
                         running = std::make_shared<std::size_t>(sendings.size())] {
         if (--*running == 0) {
-            finishPair(tab, clusters, sendings, sent);
+            finishPair(tab, clusters, sendings);
         }
     };
     start(sendings[0], m_clusters->own.label, ended);
@@ -153,7 +153,7 @@ void RequestSender::startPair(SendRequest request) {
 }
 
 void RequestSender::finishPair(const SharedTab& tab, const ClusterPair& clusters,
-                               const std::array<Sending, 2>& sendings, const ByteBuffer& sent) {
+                               const std::array<Sending, 2>& sendings) {
     PairReport report;
     std::array<std::optional<TabResponse>, 2> responses;
     for (std::size_t side = 0; side < sendings.size(); ++side) {
@@ -169,8 +169,7 @@ void RequestSender::finishPair(const SharedTab& tab, const ClusterPair& clusters
         if (!result || result->exchange->failure) {
             const QString cause =
                 result ? reasonText(*result->exchange) : QString::fromStdString(result.error().text());
-            const QString outcome = writeOutcomeLine(m_current.context(), sent, sendings[side]);
-            report.problems.append(tr("%1: %2 %3").arg(cluster.name, withFullStop(cause), outcome).trimmed());
+            report.problems.append(tr("%1: %2").arg(cluster.name, withFullStop(cause)));
         }
     }
     report.hasResult = responses[0] || responses[1];

@@ -53,8 +53,7 @@ private:
 
     std::optional<SendRequest> stampedRequest();
     void startPair(SendRequest request);
-    void finishPair(const SharedTab& tab, const ClusterPair& clusters, const std::array<Sending, 2>& sendings,
-                    const ByteBuffer& sent);
+    void finishPair(const SharedTab& tab, const ClusterPair& clusters, const std::array<Sending, 2>& sendings);
     void start(
         const Sending& sending, const ClusterLabel& cluster = {}, const std::function<void()>& ended = [] {});
     void refreshAfter(const Result<SendResult>& result);

@@ -1,11 +1,15 @@
 #include "ui/pages/compose/tabs/request_sender.h"
 
+#include "core/codec/decoder.h"
 #include "core/schema/definitions/api_keys.h"
+#include "core/workbench/raw_request.h"
 #include "tests/unit/ui/models/reading.h"
 
 #include <QSignalSpy>
 
 #include <gtest/gtest.h>
+
+#include <algorithm>
 
 namespace brokerscope {
 namespace {
@@ -63,6 +67,42 @@ TEST_F(RequestSenderTest, NothingIsSentWithoutACluster) {
     m_sender.send(true);
     EXPECT_TRUE(m_started.isEmpty());
     EXPECT_EQ(notConnected.size(), 1);
+}
+
+TEST_F(RequestSenderTest, EveryExampleIsAWriteExactlyIfItsBytesAre) {
+    const SchemaRegistry& registry = SchemaRegistry::embedded();
+    for (const ApiInfo& api : registry.apis()) {
+        const int version = m_current.newestVersion(api.key);
+        if (registry.request(api.key, version)) {
+            m_current.draft().setDraft(m_current.example(api.key, version), version);
+            EXPECT_EQ(m_current.isWrite(), changeByRawBytes(registry, m_current.frame(), {{}, true}, {}).has_value())
+                << api.name;
+        }
+    }
+}
+
+TEST_F(RequestSenderTest, AReadWhoseBytesMayWriteIsAWrite) {
+    DraftModel& draft = m_current.draft();
+    ASSERT_FALSE(m_current.isWrite());
+    const ByteBuffer read = m_current.frame();
+    draft.editor().setWrittenLength(draft.indexOfPath(QStringLiteral("topics")), 1);
+    EXPECT_TRUE(m_current.isWrite()) << "Metadata that cannot be decoded";
+    draft.undo();
+    draft.setData(draft.indexOfPath(QStringLiteral("header.requestApiKey")), int{api_key::kDeleteTopics});
+    EXPECT_TRUE(m_current.isWrite());
+
+    const auto edit = [this](const ByteBuffer& bytes) {
+        m_editors.editedFrame =
+            decodeRequestFrame(SchemaRegistry::embedded(), std::make_shared<const ByteBuffer>(bytes));
+    };
+    draft.setDraft(m_current.example(api_key::kListGroups, 0), 0);
+    ByteBuffer both = m_current.frame();
+    draft.setDraft(m_current.example(api_key::kDeleteTopics, 1), 1);
+    std::ranges::copy(m_current.frame(), std::back_inserter(both));
+    edit(read);
+    EXPECT_FALSE(m_current.isWrite());
+    edit(both);
+    EXPECT_TRUE(m_current.isWrite());
 }
 
 }  // namespace
