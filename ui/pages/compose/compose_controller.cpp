@@ -114,6 +114,7 @@ void ComposeController::followSession() {
         m_page->tools().leaveCluster();
     });
     connect(session, &ClusterSession::readOnlyChanged, this, [this](bool readOnly) {
+        m_page->updateSendState();
         if (!readOnly && m_page->messages().kind() == StatusKind::Error) {
             m_page->messages().clear();  // the refusal
         }

@@ -528,7 +528,8 @@ void ComposePage::updateSendState() {
                                     // Send resolves such a topic, or asks for another.
                                     return one.severity != Severity::Note && one.id != MessageId::TopicIdUnknown;
                                 });
-    m_header->setSendState(problems ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
+    const bool isSentAnyway = problems && !m_command->isRefused();
+    m_header->setSendState(isSentAnyway ? ComposeHeader::SendState::Problems : ComposeHeader::SendState::Ready);
 }
 
 // What the edited bytes ask for may be another API, or another version, than the form's.

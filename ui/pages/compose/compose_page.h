@@ -52,6 +52,7 @@ public:
     TargetBox& target() const;
     void setEditingBytes(bool editing);
     bool isEditingBytes() const { return m_current.isEditingBytes(); }
+    void updateSendState();
     void focusFilter();
     void showHistory();
     void showCollection();
@@ -100,7 +101,6 @@ private:
     void openFile(const ComposedRequest& request, const std::string& file);
     ServedPartitions servedPartitions(const QModelIndex& array) const;
     void showVersion();
-    void updateSendState();
     void followBytes();
     void showResult(const SharedTab& sender, const QString& outcome, bool isEdited);
     void askBeforeClosing(const SharedTab& edited);

@@ -1,5 +1,8 @@
 #include "ui/pages/compose/send_command.h"
 
+#include "core/exchange/brokers/node_values.h"
+#include "core/value/draft/draft_nulls.h"
+#include "core/workbench/request_body.h"
 #include "ui/pages/compose/request/compose_header.h"
 #include "ui/pages/compose/request/input_guard.h"
 #include "ui/pages/compose/request/send_confirmation.h"
@@ -89,6 +92,19 @@ void SendCommand::showSecondButton() {
     }
     m_second->setIcon(second.tint ? clusterIcon(second) : icon(QStringLiteral("warning"), IconRole::Warning));
     m_second->setAccessibleName(m_second->toolTip());
+}
+
+bool SendCommand::isRefused() const {
+    const DraftModel& draft = m_current.draft();
+    const bool isForm = !m_current.isEditingBytes();
+    if (isForm && (!draft.invalidFields().isEmpty() || !refuseUnwritableNulls(draft.writtenBody().root))) {
+        return true;
+    }
+    const auto tree = m_current.tree();
+    const bool refusesWrite = m_sender.workbench().settings().readOnly ||
+                              (!m_current.isSentAsBytes() && !refuseMisleadingWrite(draft.problems())) ||
+                              (tree != nullptr && !refuseMaskedSecret(bodyOf(tree)));
+    return refusesWrite && m_current.isWrite();
 }
 
 void SendCommand::cancel() {

@@ -39,6 +39,7 @@ public:
     void sendOrCancel();
     void cancel();
     bool isBusy() const { return m_connecting.has_value() || m_current->isSending(); }
+    bool isRefused() const;  // the request will not be sent as it is, whatever the user confirms
     void setSecondCluster(const QString& profileId);  // of the current tab; empty: none
     void showSecondButton();                          // after an edit, which can make the request a write
 

@@ -11,6 +11,7 @@
 #include "ui/pages/compose/collections/collection_panel.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/compose_panes.h"
+#include "ui/pages/compose/request/compose_header.h"
 #include "ui/pages/compose/request/request_pane.h"
 #include "ui/pages/compose/request/tab_controller.h"
 #include "ui/pages/compose/request/target_box.h"
@@ -21,6 +22,7 @@
 #include "ui/shell/window_set.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/title_bar.h"
+#include "ui/workspace/cluster_session.h"
 
 #include <QDir>
 #include <QFile>
@@ -377,6 +379,23 @@ TEST_F(TwoClusters, OnlyARestoredReadMissesTheSecondResponse) {
     addSecond();
     sendToBoth();
     EXPECT_THAT(restoredNote(), HasSubstr("second cluster's response is not stored"));
+}
+
+TEST_F(TwoClusters, OnlyARequestThatCanBeSentOffersToSendAnyway) {
+    const QPushButton& send = page().header().sendButton();
+    open(api_key::kMetadata, 3, R"({"topics":null,"allowAutoTopicCreation":false})");
+    EXPECT_EQ(send.text(), u"Send anyway") << "a read with a field that its version lacks";
+    open(api_key::kCreateTopics, 0, R"({"topics":[{"name":"t"}],"validateOnly":true})");
+    ASSERT_FALSE(page().draft().problems().empty());
+    EXPECT_EQ(send.text(), u"Send") << "a write with such a field";
+
+    open(api_key::kProduce, 9, R"({"acks":1,"topicData":[{"name":"orders"}]})");
+    page().draft().editor().setWrittenLength(page().draft().indexOfPath(QStringLiteral("topicData[0].name")), 1);
+    EXPECT_EQ(send.text(), u"Send anyway");
+    m_window->session().setReadOnly(true);
+    EXPECT_EQ(send.text(), u"Send");
+    m_window->session().setReadOnly(false);
+    EXPECT_EQ(send.text(), u"Send anyway");
 }
 
 }  // namespace
