@@ -76,6 +76,10 @@ private:
         const int apiKey = frame[5];
         const int version = frame[7];
         const auto request = decodeRequestFrame(registry, std::make_shared<const ByteBuffer>(frame));
+        if (apiKey == api_key::kListGroups && version > m_maxListGroups) {
+            socket.disconnectFromHost();
+            return;
+        }
         // The window lists the groups by itself, at a version that the second cluster lacks.
         const bool isBackground = apiKey == api_key::kListGroups && version == kOwnListGroupsVersion;
         if (apiKey != api_key::kApiVersions && apiKey != api_key::kMetadata && !isBackground) {
@@ -396,6 +400,31 @@ TEST_F(TwoClusters, OnlyARequestThatCanBeSentOffersToSendAnyway) {
     EXPECT_EQ(send.text(), u"Send");
     m_window->session().setReadOnly(false);
     EXPECT_EQ(send.text(), u"Send anyway");
+}
+
+TEST_F(TwoClusters, ASavedRequestRunsAtTheCommonVersion) {
+    page().chooseApi(api_key::kListGroups);
+    sendUntil([this] { return page().tab().responses.size() == 1; });
+    const auto sent = page().tab().responses.front().result.exchange;
+    ASSERT_EQ(sent->apiVersion, kOwnListGroupsVersion);
+    QDir().mkpath(m_folder.filePath(QStringLiteral("requests")));
+    CollectionPanel& panel = page().collection();
+    panel.open(m_folder.filePath(QStringLiteral("requests")));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return !panel.path().isEmpty(); }));
+    panel.addExchanges({QStringLiteral("history"), 1, [sent](std::size_t /*position*/) { return sent; }, true});
+    ASSERT_TRUE(QTest::qWaitFor([&] { return panel.hasRequests(); }));
+    runOnBoth();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().contains(u"passed"); }));
+    EXPECT_EQ(panel.messages().cause().toStdString(), "new: 1 of 1 passed. old: 1 of 1 passed.");
+    EXPECT_THAT(m_second.requests(), ::testing::ElementsAre(HasSubstr("ListGroups v3")));
+}
+
+TEST_F(TwoClusters, ARunNamesTheVersionsThatTheSecondClusterSupports) {
+    writeRequest(QStringLiteral("1-groups"), "api: ListGroups\nversion: 4\n\n{}");
+    const CollectionPanel& panel = runOnBoth();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().contains(u"passed"); }));
+    EXPECT_THAT(panel.messages().nextStep().toStdString(),
+                HasSubstr("1-groups on old: It was sent as v4. new supports v0–5. old supports v0–3."));
 }
 
 }  // namespace

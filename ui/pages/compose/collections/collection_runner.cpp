@@ -28,11 +28,24 @@ bool hasPassed(const CollectedOutcome& outcome) {
 }
 
 // Why it was not sent. Empty: its response shows what happened.
-QString secondProblem(const SecondOutcome& second, const std::string& file) {
-    if (!second.outcome.error) {
+QString secondProblem(const SecondOutcome& second, const std::string& file, const ClusterPair& clusters) {
+    const CollectedOutcome& outcome = second.outcome;
+    QString problem;
+    if (outcome.error) {
+        problem = withFullStop(QString::fromStdString(outcome.error->text()));
+    } else if (outcome.sent && !hasPassed(outcome)) {
+        const SchemaRegistry& registry = clusters.second.source.registry();
+        const int apiKey = outcome.sent->exchange->apiKey.value_or(-1);
+        const int version = outcome.sent->exchange->apiVersion.value_or(-1);
+        if (version > clusters.commonVersion(registry, apiKey).value_or(-1)) {
+            problem = CollectionRunner::tr("It was sent as v%1. %2")
+                          .arg(version)
+                          .arg(clusters.versionsText(registry, apiKey));
+        }
+    }
+    if (problem.isEmpty()) {
         return {};
     }
-    const QString problem = withFullStop(QString::fromStdString(second.outcome.error->text()));
     return CollectionRunner::tr("%1 on %2: %3").arg(requestTitle(file), second.cluster.name, problem);
 }
 
@@ -358,7 +371,7 @@ QStringList CollectionRunner::secondSummary(StatusKind& kind) const {
             passed += hasPassed(second->outcome) ? 1 : 0;
             differs = differs || second->differenceCount.value_or(0) > 0;
             if (firstProblem.isEmpty()) {
-                firstProblem = secondProblem(*second, request.file);
+                firstProblem = secondProblem(*second, request.file, clusters);
             }
         }
     }

@@ -108,12 +108,20 @@ void makeRepeatable(ValueDraft& body, const Exchange& exchange) {
     });
 }
 
-std::string requestFileText(const Exchange& exchange, const ReadingContext& context, bool keepsTarget) {
+// As in a tab, only a request at another version than the newest is about its version. So is one of another client.
+bool hasDefaultVersion(const Exchange& exchange, const SchemaRegistry& registry, const ExchangeSelection& selection) {
+    const bool isOfSeries = exchange.annotation != nullptr && exchange.annotation->series != 0;
+    return selection.isOfOwnCluster && exchange.client == nullptr && !isOfSeries &&
+           exchange.apiVersion == startingVersion(registry, selection.versions.get(), exchange.apiKey.value_or(-1));
+}
+
+std::string requestFileText(const Exchange& exchange, const ReadingContext& context,
+                            const ExchangeSelection& selection) {
     const SchemaRegistry& registry = context.registry();
     ComposedRequest request;
     if (const auto& annotation = exchange.annotation) {
         request.delivery = annotation->delivery;
-        request.target = keepsTarget && !annotation->target.empty() ? annotation->target : "auto";
+        request.target = selection.isOfOwnCluster && !annotation->target.empty() ? annotation->target : "auto";
     }
     const auto tree = requestTree(registry, exchange, {}, context.limits());
     const bool hasFaultyBatch = exchange.apiKey == api_key::kProduce && exchange.requestDiagnostics > 0;
@@ -124,9 +132,12 @@ std::string requestFileText(const Exchange& exchange, const ReadingContext& cont
         fields.version = tree->layouts.back()->version;
         fields.header = std::move(drafts->header);
         fields.body = std::move(drafts->body);
+        NewRequestFile written = newRequestFile(fields, registry);
+        if (hasDefaultVersion(exchange, registry, selection)) {
+            written.file.setHeaders("version", {});
+        }
         // A peer's text must not be read as a variable.
-        if (const NewRequestFile written = newRequestFile(fields, registry);
-            written.lost.empty() && written.file.text().find("{{") == std::string::npos) {
+        if (written.lost.empty() && written.file.text().find("{{") == std::string::npos) {
             return written.file.text();
         }
     }
@@ -135,12 +146,12 @@ std::string requestFileText(const Exchange& exchange, const ReadingContext& cont
 }
 
 std::optional<SkipReason> addRequestFile(CollectionTemplate& folder, const Exchange& exchange,
-                                         const ReadingContext& context, bool keepsTarget) {
+                                         const ReadingContext& context, const ExchangeSelection& selection) {
     if (const auto reason = reasonToSkip(exchange, context)) {
         return reason;
     }
     // No request needs a value from another, and the traffic may have had errors itself.
-    std::string text = "on-failure: continue\n" + requestFileText(exchange, context, keepsTarget);
+    std::string text = "on-failure: continue\n" + requestFileText(exchange, context, selection);
     if (text.size() > CollectionLimits().fileBytes) {
         return SkipReason::TooLarge;
     }
@@ -165,7 +176,7 @@ RequestFolder requestFilesOf(const ExchangeSelection& selection, const ReadingCo
         const auto exchange = selection.load(done);
         if (exchange == nullptr) {
             ++skipped[SkipReason::Gone];
-        } else if (const auto reason = addRequestFile(folder.content, *exchange, context, selection.keepsTargets)) {
+        } else if (const auto reason = addRequestFile(folder.content, *exchange, context, selection)) {
             ++skipped[*reason];
         }
     }

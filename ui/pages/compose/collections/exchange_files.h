@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/exchange/brokers/broker_versions.h"
 #include "core/exchange/exchange.h"
 #include "core/requests/collections/collection_template.h"
 #include "ui/models/base/reading_context.h"
@@ -15,7 +16,8 @@ struct ExchangeSelection {
     QString origin;  // the start of the folder's name: "history"
     std::size_t count = 0;
     std::function<std::shared_ptr<const Exchange>(std::size_t position)> load;  // in the pool; null: it is gone
-    bool keepsTargets = false;  // false: they may name the brokers of another cluster
+    bool isOfOwnCluster = false;                          // false: their targets and versions may be those of another
+    std::shared_ptr<const BrokerVersions> versions = {};  // of the window's cluster; null: unknown
 };
 
 // A folder that is not written yet.
@@ -25,8 +27,8 @@ struct RequestFolder {
 };
 
 // One request file for each exchange, and at most `maxFiles`. A request that fields cannot reproduce is saved as raw
-// bytes. No file has a secret. `continues` gets the number of exchanges done so far, and false from it ends the work.
-// The folder has no name yet. Any thread, with a frozen context.
+// bytes. No file has a secret, or the version that Compose selects by itself. `continues` gets the number of exchanges
+// done so far, and false from it ends the work. The folder has no name yet. Any thread, with a frozen context.
 RequestFolder requestFilesOf(const ExchangeSelection& selection, const ReadingContext& context, std::size_t maxFiles,
                              const std::function<bool(std::size_t done)>& continues);
 

@@ -55,12 +55,14 @@ void FolderWriter::addTemplate(const CollectionTemplate& chain) {
 }
 
 void FolderWriter::addExchanges(const ExchangeSelection& selection) {
-    write(selection.count,
-          [selection, context = m_context.frozen()](const QString& collection, const Progress& continues) {
-              RequestFolder folder = requestFilesOf(selection, context, roomInCollection(collection), continues);
-              folder.content.name = unusedFolderName(collection, selection.origin).toStdString();
-              return folder;
-          });
+    ExchangeSelection withVersions = selection;
+    withVersions.versions = m_panel.cluster().versions;
+    write(selection.count, [selection = std::move(withVersions),
+                            context = m_context.frozen()](const QString& collection, const Progress& continues) {
+        RequestFolder folder = requestFilesOf(selection, context, roomInCollection(collection), continues);
+        folder.content.name = unusedFolderName(collection, selection.origin).toStdString();
+        return folder;
+    });
 }
 
 void FolderWriter::write(std::size_t count, MakeFolder make) {

@@ -1,12 +1,14 @@
 #include "ui/pages/compose/collections/exchange_files.h"
 
 #include "core/codec/encoder.h"
+#include "core/exchange/exchange_annotation.h"
 #include "core/exchange/recording/recording_masking.h"
 #include "core/exchange/topic_names.h"
 #include "core/records/writing/record_json.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
 #include "ui/models/base/value_format.h"
+#include "ui/parts/request_draft.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -90,6 +92,26 @@ TEST_F(ExchangeFiles, ACancelledFolderIsRemoved) {
     content.name = "history";
     EXPECT_FALSE(writeTemplate(content, collection.path().toStdString(), [](std::size_t done) { return done < 1; }));
     EXPECT_TRUE(QDir(collection.path()).isEmpty());
+}
+
+TEST_F(ExchangeFiles, OnlyAVersionThatComposeWouldNotSelectIsSaved) {
+    const auto hasVersion = [](const Exchange& exchange, bool isOfOwnCluster) {
+        const auto load = [&exchange](std::size_t /*at*/) { return std::make_shared<const Exchange>(exchange); };
+        const RequestFolder folder = requestFilesOf({{}, 1, load, isOfOwnCluster}, testing::reading(), 1,
+                                                    [](std::size_t /*done*/) { return true; });
+        return folder.content.files.at(0).second.contains("\nversion: ");
+    };
+    const int newest = startingVersion(testing::registry(), nullptr, testing::registry().apiByName("Metadata")->key);
+    const Exchange usual = request("Metadata", static_cast<std::int16_t>(newest), "{}");
+    EXPECT_FALSE(hasVersion(usual, true));
+    EXPECT_TRUE(hasVersion(usual, false));
+    EXPECT_TRUE(hasVersion(request("Metadata", static_cast<std::int16_t>(newest - 1), "{}"), true));
+    Exchange proxied = usual;
+    proxied.client = std::make_shared<const Endpoint>();
+    EXPECT_TRUE(hasVersion(proxied, true));
+    Exchange ofSeries = usual;
+    ofSeries.annotation = std::make_shared<const ExchangeAnnotation>(ExchangeAnnotation{.target = {}, .series = 1});
+    EXPECT_TRUE(hasVersion(ofSeries, true));
 }
 
 }  // namespace
