@@ -18,6 +18,8 @@
 namespace brokerscope {
 namespace {
 
+constexpr int kHintMargin = 2;  // pixels
+
 // The hints, or else the fault itself in their place.
 EncodingRepairs hintsOrFault(const SchemaRegistry& registry, const std::shared_ptr<const ValueTree>& message,
                              const NodeRef& request, const Limits& limits) {
@@ -49,8 +51,8 @@ QString hintSentence(const EncodingRepair& hint) {
 RepairBar::RepairBar(const SchemaRegistry& registry, Inspector& inspector)
     : MessageBar(&inspector), m_registry(registry), m_inspector(inspector) {
     hideCloseButton();
-    setHeadline();
-    layout()->setContentsMargins(Metrics::Margin, 0, 0, 0);  // the fields need the room
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);                     // a hint wraps, and widens no pane
+    layout()->setContentsMargins(Metrics::Margin, kHintMargin, 0, kHintMargin);  // the fields need the room
     const auto noteSelection = [this] { m_hasUserSelected = true; };
     connect(&inspector.navigator().bytes().hexView(), &HexView::byteSelected, this, noteSelection);
     connect(&inspector.fieldTree(), &QAbstractItemView::pressed, this, noteSelection);

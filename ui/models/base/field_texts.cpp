@@ -2,6 +2,7 @@
 
 #include "core/base/strings/text_scan.h"
 #include "core/base/strings/utf8.h"
+#include "core/codec/byte_reader.h"
 #include "core/exchange/summary/exchange_info.h"
 #include "core/schema/overlays/field_meaning.h"
 #include "core/text/exchanges/cell_text.h"
@@ -57,6 +58,17 @@ const MessageLayout* layoutOf(const NodeRef& node) {
 bool isFramePart(const NodeRef& node) {
     return node.kind() == NodeKind::Struct && node.field() == nullptr && node.parent().isValid() &&
            node.parent().kind() == NodeKind::Frame;
+}
+
+// The count on the wire, which may exceed the fields that could be read.
+QString tagSectionText(const NodeRef& section) {
+    const std::uint64_t read = section.childCount();
+    const std::uint64_t count = ByteReader(section.tree().view(section.node())).peekVarint().value;
+    if (count == 0 && read == 0) {
+        return translated("none");
+    }
+    const QString text = countText(count, translated("tagged field"), translated("tagged fields"));
+    return count == read ? text : withMeaning(text, translated("%1 read").arg(read));
 }
 
 QString boolText(std::int64_t value) {
@@ -169,9 +181,7 @@ QString FieldTexts::value(const NodeRef& node) const {
                 countText(static_cast<std::uint64_t>(self.integer), translated("element"), translated("elements")),
                 emptyMeaning(node));
         case NodeKind::Tags:
-            return self.integer == 0 && node.childCount() == 0
-                       ? translated("none")
-                       : countText(node.childCount(), translated("tagged field"), translated("tagged fields"));
+            return tagSectionText(node);
         case NodeKind::Uuid:
             return uuid(Uuid::fromBytes(node.content()));
         case NodeKind::String:

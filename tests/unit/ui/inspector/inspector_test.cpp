@@ -24,6 +24,7 @@
 #include <QClipboard>
 #include <QFile>
 #include <QGuiApplication>
+#include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -95,6 +96,36 @@ TEST_F(InspectorTest, aMistakeIsMarkedAndCanBeShownRepaired) {
     EXPECT_EQ(hex().faulty(), hex().framed());
     EXPECT_EQ(inspector.findChild<RepairBar*>()->cause(),
               QStringLiteral("apiKeys: a compact count is the count plus one. Byte 10 is 01, and should be 02."));
+}
+
+// Metadata v12 whose broker lacks its tagged fields, so the length of the cluster id is read as their count.
+std::shared_ptr<const ValueTree> brokerWithoutTags() {
+    return testing::decodeResponse(3, 12,
+                                   "0000002e 00000007 00 00000000 02 00000001 0a 3132372e302e302e31 00002384 00"
+                                   "0b 6d792d636c7573746572 00000001 01 00");
+}
+
+TEST_F(InspectorTest, aTagSectionShowsTheCountThatWasRead) {
+    const NodeRef broker = NodeRef::root(brokerWithoutTags()).child(2).find("brokers[0]").value();
+    QStringList sections;
+    for (std::size_t i = 0; i < broker.childCount(); ++i) {
+        if (broker.child(i).kind() == NodeKind::Tags) {
+            sections.append(FieldTexts(SchemaRegistry::embedded()).value(broker.child(i)));
+        }
+    }
+    EXPECT_EQ(sections.join(u';').toStdString(), "11 tagged fields\u20030 read");
+}
+
+TEST_F(InspectorTest, aNarrowPaneShowsTheWholeHint) {
+    inspector.setFixedWidth(440);
+    inspector.setDocument(testing::documentOf(brokerWithoutTags()));
+    const RepairBar& bar = *inspector.findChild<RepairBar*>();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return bar.cause().contains(u"ends with tagged fields"); }, 60'000));
+    const auto isWhole = [&bar](const QLabel* label) {
+        return label->text() == bar.cause() && label->height() >= label->heightForWidth(label->width()) &&
+               bar.rect().contains(label->geometry());
+    };
+    EXPECT_TRUE(QTest::qWaitFor([&] { return std::ranges::any_of(bar.findChildren<QLabel*>(), isWhole); }));
 }
 
 TEST_F(InspectorTest, aMistakeInsideABatchIsSelectedAndInView) {

@@ -53,6 +53,7 @@ public:
     QString address() const { return QStringLiteral("127.0.0.1:%1").arg(m_server.port()); }
     // "API vN BODY", each.
     const std::vector<std::string>& requests() const { return m_requests; }
+    void omitTagsOfGroups() { m_omitsTagsOfGroups = true; }
 
 private:
     std::string bodyFor(int apiKey) const {
@@ -92,6 +93,9 @@ private:
         std::copy_n(frame.begin() + 8, 4, bytes.begin() + 4);
         const auto body = encodeMessage(layout, draftFromJson(layout->spec, bodyFor(apiKey))->draft);
         bytes.insert(bytes.end(), body->bytes->begin(), body->bytes->end());
+        if (m_omitsTagsOfGroups && apiKey == api_key::kListGroups) {
+            bytes.pop_back();
+        }
         bytes[3] = static_cast<std::uint8_t>(bytes.size() - 4);
         socket.write(asText(bytes).data(), std::ssize(bytes));
     }
@@ -99,6 +103,7 @@ private:
     int m_brokerId;
     std::string m_topicId;
     int m_maxListGroups;
+    bool m_omitsTagsOfGroups = false;
     std::vector<std::string> m_requests;
     StubServer m_server{std::bind_front(&ScriptedCluster::respond, this)};
 };
@@ -425,6 +430,18 @@ TEST_F(TwoClusters, ARunNamesTheVersionsThatTheSecondClusterSupports) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return panel.messages().cause().contains(u"passed"); }));
     EXPECT_THAT(panel.messages().nextStep().toStdString(),
                 HasSubstr("1-groups on old: It was sent as v4. new supports v0–5. old supports v0–3."));
+}
+
+TEST_F(TwoClusters, TheMistakeOfTheSecondClusterIsNamed) {
+    m_second.omitTagsOfGroups();
+    page().chooseApi(api_key::kListGroups);
+    addSecond();
+    sendToBoth();
+    const auto namesMistake = [](const MessageBar* bar) {
+        return bar->nextStep().startsWith(u"old: Malformed response: ") && bar->nextStep().contains(u"tagged fields");
+    };
+    EXPECT_TRUE(QTest::qWaitFor(
+        [&] { return std::ranges::any_of(page().response().findChildren<MessageBar*>(), namesMistake); }));
 }
 
 }  // namespace

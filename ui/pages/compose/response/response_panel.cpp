@@ -1,7 +1,9 @@
 #include "ui/pages/compose/response/response_panel.h"
 
+#include "core/capture/identify/exchange_cause.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/summary/exchange_info.h"
+#include "core/exchange/summary/malformed_exchange.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/text/error_texts.h"
 #include "core/text/exchanges/cell_text.h"
@@ -298,21 +300,30 @@ Inspector::View ResponsePanel::viewFor(const OpenDocument& document) const {
     return isListResponse(document.message()) ? m_views->tableView() : TreeAndHex;
 }
 
-// For a large exchange it returns a placeholder, and replaces that in the message later, wherever it then stands.
+// For a large exchange it returns a placeholder, and replaces that in the message later, wherever it then stands. So it
+// does for a mistake of the other cluster, whose response has no repair bar.
 std::string ResponsePanel::summaryOf(const SendResult& result, LatestWork& work) {
-    if (!isSlowToSummarize(result.request) && !isSlowToSummarize(result.response)) {
+    const bool isOwn = &work == &m_summary;
+    const bool needsCause = !isOwn && mayHaveMistake(*result.exchange);
+    if (!needsCause && !isSlowToSummarize(result.request) && !isSlowToSummarize(result.response)) {
         return exchangeInfoOfTrees(m_context.registry(), *result.exchange, result.request, result.response);
     }
     const QString outcome = visibleText(outcomeText(m_context.registry(), *result.exchange));
     const QString placeholder = tr("%1 · summarizing…").arg(outcome);
     work.start(
         this,
-        [context = m_context.frozen(), result](const CancelToken& cancel) {
-            return cancel.isCancelled()
-                       ? std::string()
-                       : exchangeInfoOfTrees(context.registry(), *result.exchange, result.request, result.response);
+        [context = m_context.frozen(), result, needsCause](const CancelToken& cancel) {
+            if (cancel.isCancelled()) {
+                return std::string();
+            }
+            if (needsCause) {
+                return infoWithCause(context.registry(), *result.exchange, {result.request, result.response},
+                                     context.limits())
+                    .text;
+            }
+            return exchangeInfoOfTrees(context.registry(), *result.exchange, result.request, result.response);
         },
-        [this, outcome, placeholder, isOwn = &work == &m_summary](const std::string& line) {
+        [this, outcome, placeholder, isOwn](const std::string& line) {
             const QString summary = line.empty() ? outcome : visibleText(QString::fromStdString(line));
             if (!isOwn) {
                 m_meaning->setNextStep(m_meaning->nextStep().replace(placeholder, summary));
