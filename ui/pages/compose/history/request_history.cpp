@@ -91,7 +91,7 @@ QString RequestHistory::problem() const {
     if (lost == 0) {
         return {};
     }
-    const auto& error = m_file->status().error;
+    const std::optional<Error> error = m_feed->firstError();
     const QString count = countText(lost, tr("request was"), tr("requests were"));
     return error ? tr("%1 not saved: %2").arg(count, QString::fromStdString(error->text()))
                  : tr("%1 not saved: requests arrived faster than they could be written.").arg(count);

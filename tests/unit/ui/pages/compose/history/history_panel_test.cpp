@@ -1,6 +1,7 @@
 #include "ui/pages/compose/history/history_panel.h"
 
 #include "core/exchange/exchange_annotation.h"
+#include "tests/support/full_disk.h"
 #include "tests/support/temporary_path.h"
 #include "tests/unit/ui/models/reading.h"
 #include "tests/unit/ui/parts/sample_exchanges.h"
@@ -78,6 +79,22 @@ TEST_F(HistoryPanelTest, WhatIsSentComesAtTheTopAndOutlivesTheProgram) {
     ASSERT_TRUE(waitForRows(2));
     EXPECT_EQ(textAt(1), QStringLiteral("Heartbeat v0"));
 }
+
+#ifndef _WIN32
+TEST_F(HistoryPanelTest, TheFirstReasonOfALossStaysAfterTheDiskIsFreed) {
+    std::optional<testing::FullDisk> full(history->file()->status().fileBytes);
+    send(testing::heartbeat());
+    const bool isReported = QTest::qWaitFor([&] { return !history->problem().isEmpty(); });
+    full.reset();
+    ASSERT_TRUE(isReported);
+    const std::string expected =
+        "1 request was not saved: cannot write " + history->file()->path() + ": File too large";
+    EXPECT_EQ(history->problem().toStdString(), expected);
+    send(testing::heartbeat());
+    ASSERT_TRUE(waitForRows(1));
+    EXPECT_EQ(history->problem().toStdString(), expected);
+}
+#endif
 
 TEST_F(HistoryPanelTest, AnEmptyListSaysWhy) {
     const auto* placeholder = panel->findChild<ListPlaceholder*>();
