@@ -83,6 +83,7 @@ int runWindow(QApplication& application, const CommandLine& line, QElapsedTimer 
     settings.starsStartWatch = line.page != Page::Compose;
     if (!line.isUnattended()) {
         settings.dataFolder = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
+        settings.localDataFolder = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
     }
     WindowSet windows(std::move(settings), line.schemas, profilesPath());
     if (!line.isUnattended()) {

@@ -24,6 +24,7 @@
 #include "ui/pages/traffic/proxy/proxy_bar.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/window_set.h"
 #include "ui/workspace/actions.h"
 
 #include <QAction>
@@ -480,6 +481,23 @@ TEST_F(FilesOf09d5ce22, TheWindowStartsFromThem) {
     window.show();
     window.openFiles({path("workspace.bsrec")});
     EXPECT_TRUE(QTest::qWaitFor([&] { return window.groups().group() == u"audit"; }, 30'000));
+}
+
+TEST_F(FilesOf09d5ce22, AProfilesHistoryMovesToTheLocalFolderAndAllElseStays) {
+    ASSERT_TRUE(QDir().mkpath(path("roaming")) && QDir().rename(path("data"), path("roaming/profile-7")));
+    WindowSettings settings = readStoredSettings();
+    settings.dataFolder = path("roaming");
+    settings.localDataFolder = path("local");
+    Profile profile;
+    profile.id = QStringLiteral("7");
+    WindowSet windows(settings, {}, path("profiles.json"));
+    ComposePage& compose = windows.open(profile).value()->compose();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return compose.apiKey() == 16 && !compose.tab().responses.empty(); }, 30'000));
+    EXPECT_EQ(compose.history().file()->path(), path("local/profile-7/history.bsrec").toStdString());
+    EXPECT_EQ(compose.history().file()->list()->size(), 2U);
+    EXPECT_FALSE(QFile::exists(path("roaming/profile-7/history.bsrec")));
+    EXPECT_TRUE(QFile::exists(path("roaming/profile-7/tabs.jsonl")));
+    EXPECT_TRUE(QFile::exists(path("roaming/profile-7/stars")));
 }
 
 class FilesOfA8fda1d4 : public ReleasedFiles {

@@ -38,6 +38,7 @@ Profile profileWithId(const QString& profilesFile, const QString& id) {
 WindowSet::WindowSet(WindowSettings settings, QStringList schemas, QString profilesFile)
     : m_settings(std::move(settings))
     , m_dataFolder(m_settings.dataFolder)
+    , m_localDataFolder(m_settings.localDataFolder)
     , m_schemas(std::move(schemas))
     , m_profilesFile(std::move(profilesFile)) {
     const QByteArray proxyState = m_settings.layouts.value(kProxyState);
@@ -68,10 +69,14 @@ MainWindow* WindowSet::windowOf(const Profile& profile) const {
 }
 
 QString WindowSet::dataFolderOf(const Profile& profile) const {
-    if (m_dataFolder.isEmpty() || profile.id.isEmpty()) {
-        return m_dataFolder;
+    return profileFolderIn(m_dataFolder, profile);
+}
+
+QString WindowSet::profileFolderIn(const QString& dataFolder, const Profile& profile) {
+    if (dataFolder.isEmpty() || profile.id.isEmpty()) {
+        return dataFolder;
     }
-    return m_dataFolder + QStringLiteral("/profile-") + QString::fromLatin1(QUrl::toPercentEncoding(profile.id));
+    return dataFolder + QStringLiteral("/profile-") + QString::fromLatin1(QUrl::toPercentEncoding(profile.id));
 }
 
 void WindowSet::removeStarsOfDeleted(const QList<Profile>& before, const QList<Profile>& now) const {
@@ -102,6 +107,7 @@ Result<MainWindow*> WindowSet::openUnconnected(const Profile& profile) {
         WindowSettings settings = m_settings;
         settings.profile = profile;
         settings.dataFolder = dataFolderOf(profile);
+        settings.localDataFolder = profileFolderIn(m_localDataFolder, profile);
         window = m_all.emplace_back(std::make_unique<MainWindow>(std::move(*registry), std::move(settings))).get();
         m_open.push_back(window);
         m_told[window] = window->settings();

@@ -45,6 +45,7 @@ Q_SIGNALS:
 private:
     MainWindow* windowOf(const Profile& profile) const;  // null: none is open
     QString dataFolderOf(const Profile& profile) const;  // empty: nothing is stored
+    static QString profileFolderIn(const QString& dataFolder, const Profile& profile);
     void removeStarsOfDeleted(const QList<Profile>& before, const QList<Profile>& now) const;
     Result<MainWindow*> openUnconnected(const Profile& profile);
     Result<std::shared_ptr<const SchemaRegistry>> registryOf(const Profile& profile) const;
@@ -66,6 +67,7 @@ private:
 
     WindowSettings m_settings;
     QString m_dataFolder;
+    QString m_localDataFolder;
     QStringList m_schemas;
     QString m_profilesFile;
     std::vector<std::unique_ptr<MainWindow>> m_all;  // closed ones too: work on the pool may still borrow from them

@@ -37,7 +37,8 @@ struct WindowSettings {
     // Where what was sent and what is being written is kept; empty: nowhere. Not remembered: whoever starts the window
     // knows.
     QString dataFolder;
-    Profile profile;  // whose window it is; without a name: nobody's. Not remembered either
+    QString localDataFolder;  // for History, which is too large to roam on Windows; empty: dataFolder. Not remembered
+    Profile profile;          // whose window it is; without a name: nobody's. Not remembered either
 };
 
 // The limits that are not as they are by default, by name, and back again; a name that nobody knows, and a zero, are

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
+#include <tuple>
 
 namespace brokerscope {
 namespace {
@@ -31,6 +32,13 @@ std::map<Uuid, std::string> topicNamesToStore(const SchemaRegistry& registry, co
         std::erase_if(names, [&named](const auto& topic) { return named.name(topic.first).has_value(); });
     }
     return names;
+}
+
+// What tells an exchange from all others, in whichever file it is.
+auto historyKey(const HistoryEntry& entry) {
+    const HistorySummary& summary = entry.summary;
+    return std::tuple(summary.wallMs, summary.exchange, summary.correlationId, summary.apiKey, summary.requestBytes,
+                      summary.totalMs);
 }
 
 }  // namespace
@@ -57,6 +65,11 @@ Result<void> ExchangeHistory::read() {
     auto content = readHistory(m_registry, std::move(*source), reading());
     if (!content) {
         return std::unexpected<Error>(content.error());
+    }
+    // What lies behind a read error would count as damage, and be dropped when the file is written anew.
+    const auto unread = std::ranges::find(content->diagnostics, MessageId::FileUnreadable, &Diagnostic::id);
+    if (unread != content->diagnostics.end()) {
+        return failure(unread->id, unread->arguments);
     }
     m_diagnostics = std::move(content->diagnostics);
     for (HistoryEntry& entry : content->entries) {
@@ -192,13 +205,20 @@ Result<void> ExchangeHistory::writeAnew(std::deque<HistoryEntry> kept) {
 }
 
 Result<ExchangeHistory::NewPlaces> ExchangeHistory::writeCopy(const std::deque<HistoryEntry>& kept) const {
-    auto source = FileByteSource::open(m_path);
-    if (!source) {
-        return std::unexpected<Error>(source.error());
-    }
     auto copy = RecordingFile::open(newPath());
     if (!copy) {
         return std::unexpected<Error>(copy.error());
+    }
+    return copyEntries(kept, *copy).and_then([&copy](const NewPlaces& places) {
+        return copy->close().transform([&places] { return places; });
+    });
+}
+
+Result<ExchangeHistory::NewPlaces> ExchangeHistory::copyEntries(const std::deque<HistoryEntry>& kept,
+                                                                RecordingFile& copy) const {
+    auto source = FileByteSource::open(m_path);
+    if (!source) {
+        return std::unexpected<Error>(source.error());
     }
     std::map<std::uint64_t, const HistoryEntry*> byOffset;
     for (const HistoryEntry& entry : kept) {
@@ -208,17 +228,16 @@ Result<ExchangeHistory::NewPlaces> ExchangeHistory::writeCopy(const std::deque<H
     const auto copied = copyHistory(
         std::move(*source), [&byOffset](std::uint64_t offset) { return byOffset.contains(offset); },
         [&](const RecordingBlock& block) {
-            const ByteBuffer bytes = makeBlock(copy->marker(), block.kind, block.version, block.payload);
+            const ByteBuffer bytes = makeBlock(copy.marker(), block.kind, block.version, block.payload);
             if (const auto known = byOffset.find(block.offset); known != byOffset.end()) {
                 RecordingEntry place = known->second->place;
-                place.offset = copy->size();
+                place.offset = copy.size();
                 place.size = bytes.size();
                 places.emplace(block.offset, place);
             }
-            return copy->append(bytes);
+            return copy.append(bytes);
         });
-    const auto closed = copied ? copy->close() : copied;
-    return closed ? Result<NewPlaces>(std::move(places)) : std::unexpected<Error>(closed.error());
+    return copied.transform([&places] { return std::move(places); });
 }
 
 // The old file is let go of first: not every system replaces a file that is open.
@@ -262,6 +281,56 @@ Result<void> ExchangeHistory::remove(const std::vector<HistoryId>& ids) {
 Result<void> ExchangeHistory::clear() {
     const std::lock_guard lock(m_mutex);
     return noted(writeAnew({}));
+}
+
+void ExchangeHistory::absorb(const std::string& path) {
+    std::error_code code;
+    if (!std::filesystem::exists(path, code) || std::filesystem::equivalent(path, m_path, code)) {
+        return;
+    }
+    const std::lock_guard lock(m_mutex);
+    // The other file is closed after this statement: not every system deletes an open one.
+    const auto moved =
+        open(path, m_registry, m_options).and_then([this](const auto& other) { return appendMissing(*other); });
+    if (moved) {
+        std::filesystem::remove(path, code);
+    } else if (!isRecordingLocked(moved.error())) {
+        m_error =
+            failure(MessageId::Other, {"Earlier requests remain in " + path + ": " + moved.error().text()}).error();
+    }
+}
+
+Result<void> ExchangeHistory::appendMissing(const ExchangeHistory& other) {
+    if (!m_file) {
+        return failure(MessageId::FileUnwritable, {m_path, "it is no longer open"});
+    }
+    std::set<decltype(historyKey({}))> present;
+    std::ranges::transform(m_entries, std::inserter(present, present.end()), historyKey);
+    std::deque<HistoryEntry> missing = other.m_entries;
+    std::erase_if(missing, [&present](const HistoryEntry& entry) { return present.contains(historyKey(entry)); });
+
+    const std::uint64_t sizeBefore = m_file->size();
+    const auto places = other.copyEntries(missing, *m_file);
+    const auto stored = places.and_then([&](const NewPlaces& copied) -> Result<void> {
+        if (copied.size() < missing.size()) {
+            return failure(MessageId::Other, {"the file could not be read to its end"});
+        }
+        return m_file->sync();
+    });
+    if (!stored) {
+        static_cast<void>(m_file->truncate(sizeBefore));
+        return stored;
+    }
+    for (HistoryEntry& entry : missing) {
+        entry.summary.id = static_cast<HistoryId>(++m_lastId);
+        entry.place = places->at(entry.place.offset);
+        m_bytes += entry.place.size;
+        m_entries.push_back(std::move(entry));
+    }
+    m_hasRun = false;
+    m_list = nullptr;
+    evict();
+    return {};
 }
 
 HistoryStatus ExchangeHistory::status() const {

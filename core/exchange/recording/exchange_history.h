@@ -62,6 +62,10 @@ public:
     // FileUnreadable; everything is as before then.
     Result<void> remove(const std::vector<HistoryId>& ids);
     Result<void> clear();
+    // Moves the exchanges of another history file here, as the newest, and deletes that file once they are on the disk.
+    // Those that an interrupted call has copied are not copied again. Does nothing if the file is missing, is this one,
+    // or is open in another program. After a failure the file stays, and status() has the reason.
+    void absorb(const std::string& path);
 
     HistoryStatus status() const;
     // What could not be read when it was opened; spans are of the file.
@@ -83,6 +87,8 @@ private:
     // By their offsets in the old file, where they are in the new one.
     using NewPlaces = std::map<std::uint64_t, RecordingEntry>;
     Result<NewPlaces> writeCopy(const std::deque<HistoryEntry>& kept) const;
+    Result<NewPlaces> copyEntries(const std::deque<HistoryEntry>& kept, RecordingFile& copy) const;
+    Result<void> appendMissing(const ExchangeHistory& other);
     Result<void> replaceFile();
     void adopt(const std::deque<HistoryEntry>& kept, const NewPlaces& places);
     std::string newPath() const { return m_path + ".new"; }

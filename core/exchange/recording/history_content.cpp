@@ -60,6 +60,7 @@ HistorySummary historySummary(const RecordedExchange& recorded) {
     summary.brokerId = exchange.brokerId;
     summary.apiKey = exchange.apiKey;
     summary.apiVersion = exchange.apiVersion;
+    summary.correlationId = exchange.correlationId;
     summary.requestBytes = exchange.requestBytes();
     summary.responseBytes = exchange.responseBytes();
     summary.totalMs = timingOf(exchange.times).totalMs;

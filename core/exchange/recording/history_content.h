@@ -22,6 +22,7 @@ struct HistorySummary {
     std::int32_t brokerId = -1;
     std::optional<std::int16_t> apiKey;
     std::optional<std::int16_t> apiVersion;
+    std::optional<std::int32_t> correlationId;
     std::uint64_t requestBytes = 0;
     std::uint64_t responseBytes = 0;
     double totalMs = -1;                // from the request to the last byte of the answer; -1: not known

@@ -188,6 +188,13 @@ Result<void> RecordingFile::truncate(std::uint64_t size) {
     return {};
 }
 
+Result<void> RecordingFile::sync() {
+    if (!syncFile(m_file)) {
+        return refused(std::strerror(errno));
+    }
+    return {};
+}
+
 Result<void> RecordingFile::close() {
     const int file = std::exchange(m_file, -1);
     if (file < 0) {

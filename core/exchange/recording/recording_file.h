@@ -23,6 +23,8 @@ public:
     Result<void> append(ByteView block);
     // Removes the blocks from `size` on, which is where one starts. Errors: FileUnwritable.
     Result<void> truncate(std::uint64_t size);
+    // Waits until everything is on the disk. Errors: FileUnwritable.
+    Result<void> sync();
     // Waits until everything is on the disk, and closes. Errors: FileUnwritable.
     Result<void> close();
 

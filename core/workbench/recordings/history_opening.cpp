@@ -25,40 +25,27 @@ std::string sideHistoryPath(const std::string& path, int number) {
         .string();
 }
 
-// What cannot be moved stays in its file for the next time.
-void absorbHistory(ExchangeHistory& history, const std::string& path, const SchemaRegistry& registry,
-                   const Limits& limits) {
-    std::error_code code;
-    auto side =
-        std::filesystem::exists(path, code) ? openHistoryFile(path, registry, limits) : failure(MessageId::Other);
-    if (!side) {
-        return;
-    }
-    const ExchangeHistory::List list = (*side)->list();
-    std::vector<HistoryId> moved;
-    for (const HistorySummary& summary : *list) {
-        if (const auto loaded = (*side)->load(summary.id); loaded && history.add(loaded->exchange)) {
-            moved.push_back(summary.id);
-        }
-    }
-    if ((*side)->remove(moved) && moved.size() == list->size() && (*side)->diagnostics().empty()) {
-        side->reset();
-        std::filesystem::remove(path, code);
+void absorbHistories(ExchangeHistory& history, const std::string& path) {
+    history.absorb(path);
+    for (int number = 2; number <= kMaxHistoryFiles; ++number) {
+        history.absorb(sideHistoryPath(path, number));
     }
 }
 
 }  // namespace
 
-QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits) {
-    return startFileTask<OpenedHistory>([path, &registry, limits](QPromise<OpenedHistory>& promise) {
+QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits,
+                                   const std::string& formerPath) {
+    return startFileTask<OpenedHistory>([path, formerPath, &registry, limits](QPromise<OpenedHistory>& promise) {
         OpenedHistory opened = openHistoryFile(path, registry, limits);
-        const bool isFirst = opened.has_value();
-        for (int number = 2; number <= kMaxHistoryFiles; ++number) {
-            if (isFirst) {
-                absorbHistory(**opened, sideHistoryPath(path, number), registry, limits);
-            } else if (!opened && isRecordingLocked(opened.error())) {
-                opened = openHistoryFile(sideHistoryPath(path, number), registry, limits);
+        if (opened) {
+            if (!formerPath.empty()) {
+                absorbHistories(**opened, formerPath);
             }
+            absorbHistories(**opened, path);
+        }
+        for (int number = 2; number <= kMaxHistoryFiles && !opened && isRecordingLocked(opened.error()); ++number) {
+            opened = openHistoryFile(sideHistoryPath(path, number), registry, limits);
         }
         promise.addResult(std::move(opened));
     });

@@ -16,7 +16,8 @@ using OpenedHistory = Result<std::shared_ptr<ExchangeHistory>>;
 // ExchangeHistory::open.
 
 // While another program has `path` open, this one gets a file of its own beside it, such as "history-2.bsrec". Whoever
-// opens `path` next moves those requests into it.
-QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits);
+// opens `path` next moves those requests into it, and those of `formerPath`, where earlier releases stored the history.
+QFuture<OpenedHistory> openHistory(const std::string& path, const SchemaRegistry& registry, const Limits& limits,
+                                   const std::string& formerPath = {});
 
 }  // namespace brokerscope

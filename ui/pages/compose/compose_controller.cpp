@@ -313,7 +313,9 @@ QString ComposeController::saveBeforeClosing() {
 
 void ComposeController::restore(const WindowSettings& settings) {
     if (!settings.dataFolder.isEmpty()) {
-        m_page->history().open(settings.dataFolder + QStringLiteral("/history.bsrec"));
+        const QString name = QStringLiteral("/history.bsrec");
+        const QString folder = settings.localDataFolder.isEmpty() ? settings.dataFolder : settings.localDataFolder;
+        m_page->history().open(folder + name, settings.dataFolder + name);
         m_page->tabs().store().open(settings.dataFolder);
     }
     m_page->collection().preferEnvironment(settings.profile.name.isEmpty()

@@ -218,7 +218,7 @@ void HistoryPanel::tell(const QString& problem) {
     if (!m_history.file() && !m_history.path().isEmpty()) {
         connect(m_messages->addAction(tr("Retry")), &QPushButton::clicked, this, [this] {
             m_messages->clear();
-            m_history.open(m_history.path());
+            m_history.retryOpening();
             updateStatus();
         });
     }

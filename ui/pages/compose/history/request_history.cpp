@@ -15,14 +15,15 @@ RequestHistory::~RequestHistory() {
     m_feed.reset();
 }
 
-void RequestHistory::open(const QString& path) {
+void RequestHistory::open(const QString& path, const QString& formerPath) {
     if (m_file || m_isOpening || path.isEmpty()) {
         return;
     }
     m_path = path;
+    m_formerPath = formerPath;
     m_isOpening = true;
     m_failure.clear();
-    whenDone(openHistory(path.toStdString(), m_context.registry(), m_context.limits()), this,
+    whenDone(openHistory(path.toStdString(), m_context.registry(), m_context.limits(), formerPath.toStdString()), this,
              [this](const OpenedHistory& opened) {
                  m_isOpening = false;
                  if (opened) {
@@ -36,6 +37,9 @@ void RequestHistory::open(const QString& path) {
 
 void RequestHistory::feed(const std::shared_ptr<ExchangeHistory>& file) {
     m_file = file;
+    if (const std::optional<Error> error = file->status().error) {
+        m_failure = QString::fromStdString(error->text());
+    }
     // Many are told as one.
     m_feed = std::make_unique<HistoryFeed>(m_file, ExchangeQueueLimits{}, [this] {
         if (!m_isTelling.exchange(true)) {
@@ -84,12 +88,9 @@ bool RequestHistory::learnTopicNames(const ClusterSnapshot& cluster) {
 }
 
 QString RequestHistory::problem() const {
-    if (!m_failure.isEmpty()) {
-        return m_failure;
-    }
     const std::uint64_t lost = m_feed ? m_feed->lost() : 0;
     if (lost == 0) {
-        return {};
+        return m_failure;
     }
     const std::optional<Error> error = m_feed->firstError();
     const QString count = countText(lost, tr("request was"), tr("requests were"));

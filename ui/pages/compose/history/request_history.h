@@ -26,8 +26,9 @@ public:
     // Waits until what the store had is in the file.
     ~RequestHistory() override;
 
-    // Does nothing while one is open. What comes of it: changed().
-    void open(const QString& path);
+    // Does nothing while one is open. What comes of it: changed(). `formerPath`: see openHistory().
+    void open(const QString& path, const QString& formerPath = {});
+    void retryOpening() { open(m_path, m_formerPath); }
     void takeNew();                                                          // the store has new exchanges
     const std::shared_ptr<ExchangeHistory>& file() const { return m_file; }  // null: none is open
     const QString& path() const { return m_path; }                           // empty: none was asked for
@@ -51,7 +52,8 @@ private:
     std::shared_ptr<const ExchangeStore> m_store;
     std::shared_ptr<TopicNames> m_topicNames = std::make_shared<TopicNames>();
     QString m_path;
-    QString m_failure;  // to open it
+    QString m_formerPath;
+    QString m_failure;  // to open it, or to move other files into it
     bool m_isOpening = false;
     ExchangeId m_fed = ExchangeId::None;  // the last one that was handed over
     std::atomic<bool> m_isTelling = false;
