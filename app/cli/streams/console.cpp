@@ -1,5 +1,7 @@
 #include "app/cli/streams/console.h"
 
+#include "core/base/strings/text_conversion.h"
+
 #ifdef _WIN32
 #include <cstdlib>
 #include <fcntl.h>
@@ -13,25 +15,33 @@
 
 namespace brokerscope {
 
+std::optional<std::string> textOfConsoleInput(std::u16string_view typed) {
+    constexpr char16_t kCtrlZ = 0x1a;
+    std::string text;
+    if (!typed.starts_with(kCtrlZ) && !appendUtf16(text, typed)) {
+        return std::nullopt;
+    }
+    std::erase(text, '\r');
+    return text;
+}
+
 #ifdef _WIN32
 namespace {
 
-UINT g_inputCodePage = 0;
 UINT g_outputCodePage = 0;
 
 HANDLE handleOf(StandardStream stream) {
     return reinterpret_cast<HANDLE>(_get_osfhandle(static_cast<int>(stream)));
 }
 
-// The code pages belong to the console, which outlives the program.
-void restoreCodePages() {
-    SetConsoleCP(g_inputCodePage);
+// The code page belongs to the console, which outlives the program.
+void restoreCodePage() {
     SetConsoleOutputCP(g_outputCodePage);
 }
 
 // The next handler ends the program, unless an Interruption has registered after this one.
 BOOL WINAPI restoreOnInterrupt(DWORD /*event*/) {
-    restoreCodePages();
+    restoreCodePage();
     return FALSE;
 }
 
@@ -44,16 +54,13 @@ bool isTerminal(StandardStream stream) {
 }
 
 bool prepareStandardStreams() {
-    g_inputCodePage = GetConsoleCP();
     g_outputCodePage = GetConsoleOutputCP();
-    SetConsoleCP(CP_UTF8);
     SetConsoleOutputCP(CP_UTF8);
-    std::atexit(restoreCodePages);
+    std::atexit(restoreCodePage);
     SetConsoleCtrlHandler(restoreOnInterrupt, TRUE);
     bool hasColours = true;
     for (const StandardStream stream : {StandardStream::Input, StandardStream::Output, StandardStream::Error}) {
         DWORD mode = 0;
-        // A console stays in text mode: typed lines end in CR LF.
         if (GetConsoleMode(handleOf(stream), &mode) == 0) {
             _setmode(static_cast<int>(stream), _O_BINARY);
         } else if (stream != StandardStream::Input) {

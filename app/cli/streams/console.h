@@ -2,6 +2,9 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
 
 namespace brokerscope {
 
@@ -14,6 +17,10 @@ bool isTerminal(StandardStream stream);
 // Elsewhere, it reserves the descriptor of a closed stream, so that no file or socket is taken for that stream.
 // False: the console cannot show colours.
 bool prepareStandardStreams();
+
+// What a Windows console has read, as UTF-8 with lines that end in LF. Empty: the input ends, by Ctrl+Z at the start of
+// a line. Nothing: it is invalid UTF-16.
+std::optional<std::string> textOfConsoleInput(std::u16string_view typed);
 
 // Calls `read` while the terminal does not echo. False, without a call: it cannot hide what is typed.
 bool withoutEcho(const std::function<void()>& read);

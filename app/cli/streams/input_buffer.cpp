@@ -1,5 +1,6 @@
 #include "app/cli/streams/input_buffer.h"
 
+#include "app/cli/streams/console.h"
 #include "app/cli/streams/interruption.h"
 
 #include <algorithm>
@@ -25,7 +26,27 @@ bool isInterruptedWhileWaiting(int /*descriptor*/) {
     return Interruption::isActiveAndAsked();
 }
 
+// Older consoles return NUL for every character outside ASCII if they are read as bytes, even with the code page UTF-8.
+std::streamsize readFromConsole(HANDLE console, std::span<char> bytes) {
+    constexpr std::size_t kMaxBytesPerUnit = 3;
+    std::u16string units(bytes.size() / kMaxBytesPerUnit, u'\0');
+    DWORD count = 0;
+    std::optional<std::string> text;
+    if (ReadConsoleW(console, units.data(), static_cast<DWORD>(units.size()), &count, nullptr) != 0) {
+        text = textOfConsoleInput({units.data(), count});
+    }
+    if (!text) {
+        errno = EIO;
+        return -1;
+    }
+    std::ranges::copy(*text, bytes.begin());
+    return std::ssize(*text);
+}
+
 std::streamsize readFromDescriptor(int descriptor, std::span<char> bytes) {
+    if (isTerminal(static_cast<StandardStream>(descriptor))) {
+        return readFromConsole(reinterpret_cast<HANDLE>(_get_osfhandle(descriptor)), bytes);
+    }
     return _read(descriptor, bytes.data(), static_cast<unsigned>(bytes.size()));
 }
 
