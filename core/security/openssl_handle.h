@@ -6,6 +6,7 @@
 #include <openssl/bio.h>
 #include <openssl/crypto.h>
 #include <openssl/err.h>
+#include <openssl/x509.h>
 #include <string>
 
 // For the sources of core/security alone: no other header includes OpenSSL's.
@@ -19,6 +20,11 @@ template <typename Object, auto Free>
 using OpenSslHandle = std::unique_ptr<Object, std::integral_constant<decltype(Free), Free>>;
 
 using BioHandle = OpenSslHandle<BIO, BIO_free>;
+
+inline void freeCertificateStack(STACK_OF(X509) * stack) {
+    sk_X509_free(stack);
+}
+using CertificateStack = OpenSslHandle<STACK_OF(X509), freeCertificateStack>;  // it does not own its certificates
 
 // Takes everything out of a memory BIO.
 inline ByteBuffer drainBio(BIO* bio) {

@@ -25,6 +25,10 @@ std::string storeName(const StoreSource& source) {
     return source.location.empty() ? "the inline PEM text" : source.location;
 }
 
+int verifyPeerChain(X509_STORE_CTX* check, void* context) {
+    return static_cast<int>(static_cast<const TlsContext*>(context)->verify(check));
+}
+
 void writeKeyLogLine(const SSL* ssl, const char* line) {
     auto* file = static_cast<std::FILE*>(SSL_CTX_get_app_data(SSL_get_SSL_CTX(ssl)));
     std::fprintf(file, "%s\n", line);
@@ -46,6 +50,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::create(TlsSettings setting
     SSL_CTX_set_max_proto_version(native, static_cast<int>(context->m_settings.maxVersion));
     SSL_CTX_set_options(native, SSL_OP_NO_RENEGOTIATION);
     SSL_CTX_set_verify(native, context->m_settings.verifyCertificate ? SSL_VERIFY_PEER : SSL_VERIFY_NONE, nullptr);
+    SSL_CTX_set_cert_verify_callback(native, verifyPeerChain, context.get());
     // As in Java, any certificate of the truststore is an anchor, not only a root.
     X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(native), X509_V_FLAG_PARTIAL_CHAIN);
     for (const auto step :
@@ -96,6 +101,16 @@ Result<void> TlsContext::loadTrust() {
         }
         return {};
     });
+}
+
+bool TlsContext::verify(x509_store_ctx_st* check) const {
+    if (!m_settings.verifyCertificate) {
+        return true;
+    }
+    if (isStoreSet(m_settings.trust)) {
+        return X509_verify_cert(check) == 1;
+    }
+    return verifyWithSystemRoots(check);
 }
 
 Result<void> TlsContext::loadIdentity() {

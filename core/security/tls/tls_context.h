@@ -9,6 +9,7 @@
 #include <string_view>
 
 struct ssl_ctx_st;
+struct x509_store_ctx_st;
 
 namespace brokerscope {
 
@@ -22,6 +23,8 @@ public:
     ssl_ctx_st* get() const { return m_context.get(); }
     const TlsSettings& settings() const { return m_settings; }
     const std::vector<Certificate>& clientChain() const { return m_clientChain; }  // the leaf first; empty: none
+    // Whether a server's chain passes, or verification is off. `check` has the reason of a failure.
+    bool verify(x509_store_ctx_st* check) const;
     // The key to use instead of the keystore's first, if a server accepts its issuer and not the first one's. Else
     // null.
     const ClientIdentity* otherIdentityFor(const std::vector<std::string>& acceptedIssuers) const;

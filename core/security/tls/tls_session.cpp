@@ -23,10 +23,6 @@ void requireServerName(X509_VERIFY_PARAM* check, const std::string& name) {
                           : X509_VERIFY_PARAM_set1_host(check, name.c_str(), name.size());
 }
 
-void freeCertificateStack(STACK_OF(X509) * stack) {
-    sk_X509_free(stack);
-}
-
 // Lets a session read bytes in place, without a copy. The session itself buffers an incomplete record at their end.
 class BorrowedInput {
 public:
@@ -199,7 +195,7 @@ Result<void> verifyServerChain(const TlsContext& context, const std::vector<Byte
                                const std::string& host) {
     TlsEvidence evidence;
     evidence.address = evidence.serverName = host;
-    const OpenSslHandle<STACK_OF(X509), freeCertificateStack> sent(sk_X509_new_null());
+    const CertificateStack sent(sk_X509_new_null());
     for (const ByteBuffer& der : chain) {
         const unsigned char* at = der.data();
         if (X509* certificate = d2i_X509(nullptr, &at, static_cast<long>(der.size()))) {
@@ -221,7 +217,7 @@ Result<void> verifyServerChain(const TlsContext& context, const std::vector<Byte
     if (context.settings().verifyHostName) {
         requireServerName(parameters, host);
     }
-    const bool isTrusted = !context.settings().verifyCertificate || X509_verify_cert(check.get()) == 1;
+    const bool isTrusted = context.verify(check.get());
     evidence.verifyResult = X509_STORE_CTX_get_error(check.get());
     ERR_clear_error();
     return isTrusted ? Result<void>() : std::unexpected(explainTlsFailure(evidence, context));
