@@ -6,6 +6,7 @@
 #include "app/gui/stored_settings.h"
 #include "app/gui/termination.h"
 #include "core/workbench/connecting/config_import.h"
+#include "ui/pages/groups/stars/group_notifier.h"
 #include "ui/pictures/tour_runner.h"
 #include "ui/shell/first_steps.h"
 #include "ui/shell/main_window.h"
@@ -158,6 +159,7 @@ int main(int argc, char** argv) {
     installWindowMessages();
     if (!line.isUnattended()) {
         quitOnSignals();
+        GroupNotifier::connectToDesktop();
     }
     const int status = line.firstSteps || line.pictures.isEmpty() ? runWindow(application, line, sinceStart)
                                                                   : runTour(application, line);

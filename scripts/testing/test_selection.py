@@ -64,6 +64,7 @@ TOOLS = (
     program("go", r"/literals:go"),
     program("rustc", r"/literals:rust"),
     program("tshark", r"PacketsAreReadByTshark"),
+    program("dbus-daemon", r"/unit/ui/pages:DesktopNotifications\."),
     program("faketime", r"/proxy:lag$"),
     program("zstd", r"/faults:archives"),
     program(

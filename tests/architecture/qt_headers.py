@@ -33,5 +33,7 @@ def qt_module(name):
         return "QtGui"
     if name.startswith("QSvg"):
         return "QtSvg"
+    if name.startswith("QDBus"):
+        return "QtDBus"
     # Every other class header is a widget, a style or something that needs them.
     return "QtWidgets" if name.startswith("Q") and len(name) > 1 and name[1].isupper() else None

@@ -72,6 +72,7 @@ LIBRARIES = {
     "core/proxy": ["nlohmann", "QtCore", "QtNetwork"],
     "ui": WIDGETS,
     "ui/charts": [*WIDGETS, "qcustomplot"],
+    "ui/pages/groups/stars": [*WIDGETS, "QtDBus"],
     # Item models need no widgets.
     "ui/selection": ["QtCore"],
     "ui/models": ["QtCore"],
@@ -115,7 +116,7 @@ LIBRARY_OF_TARGET = {
     "fmt::fmt": ["fmt"], "nlohmann_json::nlohmann_json": ["nlohmann"], "brokerscope::archive": ["archive"],
     "brokerscope::zstd": ["zstd"], "brokerscope::snappy": ["snappy"], "ZLIB::ZLIB": ["zlib"], "brokerscope::lz4": ["lz4"],
     "brokerscope::protobuf": ["protobuf"], "CLI11::CLI11": ["CLI"], "Qt6::Core": ["QtCore"], "Qt6::Network": ["QtNetwork"],
-    "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"],
+    "Qt6::Gui": ["QtGui"], "Qt6::Widgets": ["QtWidgets"], "Qt6::Svg": ["QtSvg"], "Qt6::DBus": ["QtDBus"],
     "QCustomPlotQt6::QCustomPlotQt6": ["qcustomplot"], "OpenSSL::SSL": ["openssl"], "OpenSSL::Crypto": ["openssl"], "qt6keychain": ["keychain"],
     "brokerscope::yaml": ["yaml"], "brokerscope::xxhash": ["xxhash"], "brokerscope::utf8proc": ["utf8proc"], "brokerscope::utf8cpp": ["utfcpp"],
 }
