@@ -1,13 +1,16 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
 #include "ui/pages/groups/details/group_details.h"
 #include "ui/pages/groups/groups_controller.h"
+#include "ui/pages/groups/stars/group_notifier.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/window_set.h"
 #include "ui/widgets/rail_button.h"
 
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QThreadPool>
 
 #include <gmock/gmock.h>
 
@@ -88,6 +91,38 @@ TEST_F(LookingAway, TheIconAndTheTitleCountTheGroupsUnderNowWhileThereIsAWatch) 
     Q_EMIT window.groupsLink().backgroundChanged(0, true);
     EXPECT_EQ(window.windowTitle().toStdString(), "Brokerscope");
     EXPECT_EQ(groups.accessibleName().toStdString(), "Groups");
+}
+
+TEST_F(LookingAway, ALostClusterIsReportedOnceForItsStarredGroups) {
+    MainWindow window(nullptr, settings());
+    window.groupsLink().setMetered(true);  // so that no real watch starts
+    giveCluster(window);
+    auto owned = std::make_unique<stories::StoryFeed>();
+    stories::StoryFeed& feed = *owned;
+    feed.list({stories::listingOf("billing", GroupType::Consumer, "Stable", 1),
+               stories::listingOf("mail", GroupType::Consumer, "Stable", 1)});
+    window.workspace().setFeed(SourceId::Live, std::move(owned));
+    GroupAlerts& alerts = *window.findChild<GroupAlerts*>();
+    const QSignalSpy notified(&alerts.notifier(), &GroupNotifier::notified);
+    const auto checkLater = [&] {
+        feed.now += WatchGaps::kLastingMs;
+        alerts.check();
+        QThreadPool::globalInstance()->waitForDone();
+        QCoreApplication::processEvents();
+    };
+    alerts.setWatching(true);
+    checkLater();
+
+    window.session().monitor().reportRefreshFailure(QStringLiteral("kafka:9092 refused the connection"));
+    checkLater();
+    EXPECT_EQ(notified.size(), 0);
+    checkLater();
+    ASSERT_EQ(notified.size(), 1);
+    EXPECT_EQ(notified[0][0].toString().toStdString(),
+              "billing can no longer be watched: kafka:9092 refused the connection");
+    checkLater();
+    checkLater();
+    EXPECT_EQ(notified.size(), 1);
 }
 
 TEST_F(LookingAway, AllWindowsShareTheSettingOfNotifications) {

@@ -14,7 +14,10 @@ constexpr std::chrono::seconds kAlertInterval{2};
 }  // namespace
 
 GroupAlerts::GroupAlerts(PageContext& context, const GroupStars& stars)
-    : m_context(context), m_stars(stars), m_notifier(new GroupNotifier(context.window, this)) {
+    : QObject(&context.window)
+    , m_context(context)
+    , m_stars(stars)
+    , m_notifier(new GroupNotifier(context.window, this)) {
     auto* scopes = new QActionGroup(this);
     for (const ActionId id : kNotificationActions) {
         scopes->addAction(context.actions.action(id));
@@ -27,6 +30,7 @@ GroupAlerts::GroupAlerts(PageContext& context, const GroupStars& stars)
     connect(&context.session, &ClusterSession::replaced, this, [this] {
         m_assessing.cancel();
         m_changes = {};
+        m_gaps = {};
     });
 }
 
@@ -53,6 +57,7 @@ void GroupAlerts::setWatching(bool isWatching) {
         m_timer.stop();
     }
     m_changes.interrupt();
+    m_gaps.interrupt();
     check();
 }
 
@@ -79,7 +84,33 @@ void GroupAlerts::takeGroups(const std::vector<GroupHealth>& groups, bool isCurr
         Q_EMIT countChanged();
     }
     if (!groups.empty()) {
+        notifyOfGaps(groups);
         notifyOfChanges(groups, isCurrent);
+    }
+}
+
+bool GroupAlerts::isWanted(const std::string& group) const {
+    const NotifiedGroups wanted = scope();
+    return wanted == NotifiedGroups::All || (wanted == NotifiedGroups::Starred && m_stars.names().contains(group));
+}
+
+std::string GroupAlerts::clusterFailure() const {
+    if (!m_context.session.isClusterGone()) {
+        return m_context.workspace.feed(SourceId::Live)->snapshot().cluster.failure;
+    }
+    const ConnectionMonitor& monitor = m_context.session.monitor();
+    if (const QString outage = monitor.message(); !outage.isEmpty()) {
+        return outage.toStdString();
+    }
+    return monitor.summary().toStdString();
+}
+
+void GroupAlerts::notifyOfGaps(const std::vector<GroupHealth>& groups) {
+    const std::int64_t nowMs = m_context.workspace.feed(SourceId::Live)->nowMs();
+    const auto gaps = m_gaps.update(groups, clusterFailure(), std::bind_front(&GroupAlerts::isWanted, this), nowMs);
+    if (!gaps.empty()) {
+        const QString group = gaps.size() == 1 ? QString::fromStdString(gaps.front().group) : QString();
+        m_notifier->notify(watchGapsText(gaps), group);
     }
 }
 
@@ -88,10 +119,8 @@ void GroupAlerts::notifyOfChanges(const std::vector<GroupHealth>& groups, bool i
         m_changes.interrupt();
         return;
     }
-    const auto isWanted = [this, scope = scope()](const std::string& group) {
-        return scope == NotifiedGroups::All || (scope == NotifiedGroups::Starred && m_stars.names().contains(group));
-    };
-    if (const auto changes = m_changes.update(groups, isWanted, m_clock.elapsed()); !changes.empty()) {
+    const auto wanted = std::bind_front(&GroupAlerts::isWanted, this);
+    if (const auto changes = m_changes.update(groups, wanted, m_clock.elapsed()); !changes.empty()) {
         m_notifier->notify(nowChangesText(changes),
                            changes.size() == 1 ? QString::fromStdString(changes.front().group) : QString());
     }

@@ -2,6 +2,7 @@
 
 #include "ui/models/base/pool_work.h"
 #include "ui/pages/groups/stars/now_changes.h"
+#include "ui/pages/groups/stars/watch_gaps.h"
 #include "ui/workspace/page_controller.h"
 
 #include <QElapsedTimer>
@@ -13,7 +14,8 @@ class GroupNotifier;
 class GroupStars;
 
 // Follows the groups under Now of the window's watch, whichever page or source is shown: it counts them, and notifies
-// of their changes as far as the user has asked for that. What it is given must outlive it. GUI thread.
+// of their changes, and of groups that can no longer be watched, as far as the user has asked for that. What it is
+// given must outlive it. GUI thread.
 class GroupAlerts : public QObject {
     Q_OBJECT
 
@@ -32,12 +34,16 @@ Q_SIGNALS:
 
 private:
     void takeGroups(const std::vector<GroupHealth>& groups, bool isCurrent);
+    bool isWanted(const std::string& group) const;
+    std::string clusterFailure() const;  // why no group can be watched; empty: they can
+    void notifyOfGaps(const std::vector<GroupHealth>& groups);
     void notifyOfChanges(const std::vector<GroupHealth>& groups, bool isCurrent);
 
     PageContext& m_context;
     const GroupStars& m_stars;
     GroupNotifier* m_notifier;
     NowChanges m_changes;
+    WatchGaps m_gaps;
     LatestWork m_assessing;
     QTimer m_timer;
     QElapsedTimer m_clock;

@@ -13,14 +13,6 @@ struct NowChangeTexts {
     Q_DECLARE_TR_FUNCTIONS(NowChangeTexts)
 };
 
-QString namesText(const QStringList& names) {
-    constexpr qsizetype kMaxNames = 4;
-    const QString first = names.mid(0, kMaxNames).join(QStringLiteral(", "));
-    return names.size() > kMaxNames
-               ? NowChangeTexts::tr("%1 and %2 more").arg(first, QString::number(names.size() - kMaxNames))
-               : first;
-}
-
 bool showsRecovery(const GroupHealth& health, bool hadLagProblem) {
     if (health.section() == GroupHealth::Section::Now || !health.listing.row.problem.empty() ||
         health.verdictAgeMs >= 0) {
@@ -100,6 +92,14 @@ void NowChanges::interrupt() {
     }
 }
 
+QString notifiedNamesText(const QStringList& names) {
+    constexpr qsizetype kMaxNames = 4;
+    const QString first = names.mid(0, kMaxNames).join(QStringLiteral(", "));
+    return names.size() > kMaxNames
+               ? NowChangeTexts::tr("%1 and %2 more").arg(first, QString::number(names.size() - kMaxNames))
+               : first;
+}
+
 QString nowChangesText(std::span<const NowChange> changes) {
     QStringList troubled;
     QStringList recovered;
@@ -113,13 +113,15 @@ QString nowChangesText(std::span<const NowChange> changes) {
         lines.append(NowChangeTexts::tr("%1 needs attention: %2")
                          .arg(troubled.front(), QString::fromStdString(escapedName(problem.toStdString()))));
     } else if (!troubled.isEmpty()) {
-        lines.append(NowChangeTexts::tr("%L1 groups need attention: %2").arg(troubled.size()).arg(namesText(troubled)));
+        lines.append(
+            NowChangeTexts::tr("%L1 groups need attention: %2").arg(troubled.size()).arg(notifiedNamesText(troubled)));
     }
     if (recovered.size() == 1) {
         lines.append(NowChangeTexts::tr("%1 has recovered").arg(recovered.front()));
     } else if (!recovered.isEmpty()) {
-        lines.append(
-            NowChangeTexts::tr("%L1 groups have recovered: %2").arg(recovered.size()).arg(namesText(recovered)));
+        lines.append(NowChangeTexts::tr("%L1 groups have recovered: %2")
+                         .arg(recovered.size())
+                         .arg(notifiedNamesText(recovered)));
     }
     return lines.join(QStringLiteral(". "));
 }

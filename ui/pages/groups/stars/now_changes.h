@@ -2,7 +2,7 @@
 
 #include "core/investigation/group_assessment.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <functional>
 #include <map>
@@ -53,6 +53,9 @@ private:
     std::map<std::string, State> m_states;
     std::optional<std::int64_t> m_reportedMs;
 };
+
+// "a, b, c, d and 3 more"
+QString notifiedNamesText(const QStringList& names);
 
 // "billing needs attention: stopped", "3 groups have recovered: a, b, c". Plain text.
 QString nowChangesText(std::span<const NowChange> changes);
