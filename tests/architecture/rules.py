@@ -134,4 +134,5 @@ source_location span sstream stack stdexcept streambuf string string_view system
 typeinfo unordered_map unordered_set utility valarray variant vector version""".split())
 SYSTEM = {"dlfcn.h", "fcntl.h", "io.h", "share.h", "sys/file.h", "sys/resource.h", "sys/stat.h", "sys/ioctl.h", "sys/select.h", "termios.h", "unistd.h", "windows.h", "wincred.h", "wincrypt.h",
           "arm_acle.h", "arpa/inet.h", "ws2tcpip.h", "intrin.h", "malloc.h", "poll.h", "nmmintrin.h", "sys/auxv.h"}
-SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/capture", "core/exchange", "core/net", "core/records", "core/security", "core/workbench"}
+SYSTEM_FOLDERS = {"app/cli", "app/gui", "core/base", "core/capture", "core/exchange", "core/net", "core/records", "core/security", "core/workbench",
+                  "ui/widgets/behaviour"}

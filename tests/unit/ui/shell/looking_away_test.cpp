@@ -1,12 +1,15 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
+#include "ui/pages/compose/conversation/holding_bar.h"
 #include "ui/pages/groups/details/group_details.h"
 #include "ui/pages/groups/groups_controller.h"
 #include "ui/pages/groups/stars/group_notifier.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/profiles_dialog.h"
 #include "ui/shell/window_set.h"
+#include "ui/widgets/behaviour/process_activity.h"
 #include "ui/widgets/rail_button.h"
 
+#include <QCheckBox>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -123,6 +126,31 @@ TEST_F(LookingAway, ALostClusterIsReportedOnceForItsStarredGroups) {
     checkLater();
     checkLater();
     EXPECT_EQ(notified.size(), 1);
+}
+
+TEST_F(LookingAway, OnlyAWatchOfStarredGroupsPreventsAppNap) {
+    MainWindow window(nullptr, settings());
+    GroupAlerts& alerts = *window.findChild<GroupAlerts*>();
+    const ProcessActivity& activity = *alerts.findChild<ProcessActivity*>();
+    alerts.setWatching(true);
+    EXPECT_FALSE(activity.isActive());
+    giveCluster(window);
+    alerts.setWatching(true);
+    EXPECT_TRUE(activity.isActive());
+    window.groupsLink().setWatching(false);
+    EXPECT_FALSE(activity.isActive());
+}
+
+TEST_F(LookingAway, KeepHeartbeatingPreventsAppNap) {
+    Workbench workbench;
+    Conversations conversations(workbench, SchemaRegistry::embedded());
+    HoldingBar bar(conversations, std::make_shared<Conversation>());
+    const ProcessActivity& activity = *bar.findChild<ProcessActivity*>();
+    EXPECT_FALSE(activity.isActive());
+    bar.findChild<QCheckBox*>()->setChecked(true);
+    EXPECT_TRUE(activity.isActive());
+    bar.findChild<QCheckBox*>()->setChecked(false);
+    EXPECT_FALSE(activity.isActive());
 }
 
 TEST_F(LookingAway, AllWindowsShareTheSettingOfNotifications) {

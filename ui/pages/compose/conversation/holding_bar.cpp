@@ -3,6 +3,7 @@
 #include "core/groups/timeline/member_names.h"
 #include "core/text/formats/assignment_text.h"
 #include "ui/style/metrics.h"
+#include "ui/widgets/behaviour/process_activity.h"
 
 #include <QCheckBox>
 #include <QLayout>
@@ -43,6 +44,8 @@ HoldingBar::HoldingBar(Conversations& conversations, SharedConversation conversa
     if (isMember) {
         QCheckBox* keeps = addOption(tr("Keep heartbeating"));
         keeps->setToolTip(tr("Without heartbeats, the coordinator removes you after the session timeout"));
+        auto* activity = new ProcessActivity(QStringLiteral("Sending heartbeats"), this);
+        connect(keeps, &QCheckBox::toggled, activity, &ProcessActivity::setActive);
         connect(keeps, &QCheckBox::toggled, this, [this, heartbeat](bool isOn) {
             m_heartbeats.stop();
             if (isOn) {

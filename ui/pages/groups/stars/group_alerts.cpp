@@ -2,6 +2,7 @@
 
 #include "ui/pages/groups/stars/group_notifier.h"
 #include "ui/pages/groups/stars/group_stars.h"
+#include "ui/widgets/behaviour/process_activity.h"
 
 #include <QActionGroup>
 #include <QTime>
@@ -17,7 +18,8 @@ GroupAlerts::GroupAlerts(PageContext& context, const GroupStars& stars)
     : QObject(&context.window)
     , m_context(context)
     , m_stars(stars)
-    , m_notifier(new GroupNotifier(context.window, this)) {
+    , m_notifier(new GroupNotifier(context.window, this))
+    , m_activity(new ProcessActivity(QStringLiteral("Watching groups"), this)) {
     auto* scopes = new QActionGroup(this);
     for (const ActionId id : kNotificationActions) {
         scopes->addAction(context.actions.action(id));
@@ -62,6 +64,7 @@ void GroupAlerts::setWatching(bool isWatching) {
 }
 
 void GroupAlerts::check() {
+    m_activity->setActive(m_timer.isActive() && (!m_stars.names().empty() || scope() == NotifiedGroups::All));
     if (!m_timer.isActive()) {
         m_assessing.cancel();
         takeGroups({}, false);

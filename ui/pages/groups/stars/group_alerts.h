@@ -12,6 +12,7 @@ namespace brokerscope {
 
 class GroupNotifier;
 class GroupStars;
+class ProcessActivity;
 
 // Follows the groups under Now of the window's watch, whichever page or source is shown: it counts them, and notifies
 // of their changes, and of groups that can no longer be watched, as far as the user has asked for that. What it is
@@ -42,6 +43,7 @@ private:
     PageContext& m_context;
     const GroupStars& m_stars;
     GroupNotifier* m_notifier;
+    ProcessActivity* m_activity;
     NowChanges m_changes;
     WatchGaps m_gaps;
     LatestWork m_assessing;
