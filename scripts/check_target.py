@@ -84,10 +84,11 @@ def compile_all(command: list[str], files: list[Path]) -> bool:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("target", choices=("macos", "mingw"))
-    parser.add_argument("units", nargs="*", help="such as core_base; default: all")
+    parser.add_argument("units", nargs="*", help="such as core_base, or the paths of sources; default: all")
     options = parser.parse_args()
     command = [*compiler(options.target), *library_flags(), *FLAGS]
     files = [file for file in units() if not options.units or file.stem in options.units]
+    files += [Path(name).resolve() for name in options.units if name.endswith(".cpp")]
     return 0 if compile_all(command, files) else 1
 
 
