@@ -221,6 +221,7 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
     // Otherwise the window opens only the first scenario of each finding code.
     const bool isExhaustive = qEnvironmentVariableIsSet("BROKERSCOPE_EXHAUSTIVE");
     std::set<std::string> codes;
+    std::set<std::string> codesOfReadings;
     for (const QString& path : storedScenarios()) {
         SCOPED_TRACE(path.toStdString());
         const FindingList printed = runBscope({path});
@@ -232,19 +233,19 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
         }
         // These two kinds are readings of a cluster, so their findings cite no client's exchange.
         const bool citesExchanges = !path.contains(u"/scenarios/scene-") && !path.contains(u"/scenarios/lag-");
-        const std::size_t known = codes.size();
-        if (citesExchanges) {
-            for (const nlohmann::json& finding : printed) {
-                codes.insert(finding.at("code").get<std::string>());
-            }
+        std::set<std::string>& seen = citesExchanges ? codes : codesOfReadings;
+        const std::size_t known = seen.size();
+        for (const nlohmann::json& finding : printed) {
+            seen.insert(finding.at("code").get<std::string>());
         }
+        const bool hasNewCode = seen.size() > known;
         if (isExhaustive) {
             EXPECT_EQ(runBscope({kUnrelatedLog, path}), printed);
         }
-        if (isExhaustive || !citesExchanges) {
+        if (isExhaustive || (hasNewCode && !citesExchanges)) {
             checkWindow({path}, printed, false);
         }
-        if (isExhaustive || codes.size() > known) {
+        if (isExhaustive || (hasNewCode && citesExchanges)) {
             checkWindow({path, kUnrelatedLog}, printed, citesExchanges);
         }
     }
