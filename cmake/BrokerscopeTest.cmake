@@ -31,8 +31,8 @@ endfunction()
 
 # brokerscope_test(FOLDER unit/core/base [LINKS <targets>] [LABELS <labels>] [QT] [TIMEOUT s] [ENVIRONMENT ...] [PCH <target>]
 #                  [OPTIMIZED] [EXTRA_FOLDER <folder>])
-# One GoogleTest program from all sources of tests/<FOLDER> and its sub-folders. ctest has an entry for the whole program, except
-# with FIXTURES. With FIXTURES or BROKERSCOPE_TEST_CASES it has one for each case, to which TIMEOUT applies.
+# One GoogleTest program from all sources of tests/<FOLDER> and its sub-folders. ctest has an entry for the whole program. With
+# FIXTURES or BROKERSCOPE_TEST_CASES it also has one for each case, to which TIMEOUT applies.
 # EXTRA_FOLDER: a folder with too few tests for a program of its own.
 # OPTIMIZED: its own code is what takes the time, so that it is compiled as core/ is.
 function(brokerscope_test)
@@ -80,16 +80,17 @@ function(brokerscope_test)
     list(APPEND properties FIXTURES_REQUIRED ${arg_FIXTURES} RESOURCE_LOCK ${arg_FIXTURES})
   endif()
   # A process takes far longer to read the definitions than most cases take to run.
-  if(NOT arg_FIXTURES)
-    add_test(NAME ${preset}/${arg_FOLDER}:all COMMAND ${target})
-    set_tests_properties(${preset}/${arg_FOLDER}:all PROPERTIES ${properties} TIMEOUT 900)
-    # The programs with Qt run longest. CTest would start them last, and a run would end with idle cores.
-    if(arg_QT)
-      set_tests_properties(${preset}/${arg_FOLDER}:all PROPERTIES COST 60)
-    endif()
-    if(NOT BROKERSCOPE_TEST_CASES)
-      return()
-    endif()
+  add_test(NAME ${preset}/${arg_FOLDER}:all COMMAND ${target})
+  set_tests_properties(${preset}/${arg_FOLDER}:all PROPERTIES ${properties} TIMEOUT 900)
+  if(arg_FIXTURES)
+    set_tests_properties(${preset}/${arg_FOLDER}:all PROPERTIES TIMEOUT 3600)
+  endif()
+  # The programs with Qt run longest. CTest would start them last, and a run would end with idle cores.
+  if(arg_QT)
+    set_tests_properties(${preset}/${arg_FOLDER}:all PROPERTIES COST 60)
+  endif()
+  if(NOT BROKERSCOPE_TEST_CASES AND NOT arg_FIXTURES)
+    return()
   endif()
   gtest_discover_tests(
     ${target}

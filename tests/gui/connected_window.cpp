@@ -44,7 +44,8 @@ void ConnectedWindow::SetUp() {
     QObject::connect(&m_window, &MainWindow::connectFailed, &context,
                      [&failure](const QString& sentence) { failure = sentence; });
     m_window.show();
-    m_window.showPage(Page::Reference);  // the Cluster page would start to watch the groups
+    QTest::keyRelease(&m_window, Qt::Key_F35);  // Qt keeps the modifiers of the previous case's last key event
+    m_window.showPage(Page::Reference);         // the Cluster page would start to watch the groups
     m_window.connectTo(bootstrap);
     waitUntil([this, &failure] { return m_view.versions != nullptr || !failure.isEmpty(); });
     ASSERT_TRUE(m_view.versions) << failure.toStdString();
