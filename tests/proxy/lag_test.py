@@ -155,8 +155,9 @@ class Lag(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             recording = Path(folder) / "lag.bsrec"
             live = self.findings((*CLUSTER, "--read-only", "--unmask", "--record", recording))["CONSUMER_STUCK"]
-            for stuck in (live, objects(bscope("findings", recording, "--format=json"))[0]):
-                self.assertEqual(stuck["blockingRecords"], [{"topic": self.name, "partition": 0, "offset": 5}])
+            # Other tests' groups may share its partition of __consumer_offsets, and so be in the recording.
+            for stuck in (live, objects(bscope("findings", recording, "--group", self.name, "--format=json"))[0]):
+                self.assertEqual(stuck["blockingRecords"], [{"topic": self.name, "partition": 0, "offset": 5}], stuck)
             self.assertIn("is not valid JSON", live["message"])
             self.assertIn(f"bscope -b {BROKER['bootstrap']} fetch", live["next"])
             self.findings((*CLUSTER, "--record", masked := Path(folder) / "masked.bsrec"))
