@@ -10,6 +10,7 @@
 #include "core/storage/consumer_offsets/group_type.h"
 #include "core/storage/files/topic_of_file.h"
 #include "core/text/diagnostic_json.h"
+#include "core/text/formats/assignment_text.h"
 #include "core/workbench/sources/cluster_topic_source.h"
 
 #include <algorithm>

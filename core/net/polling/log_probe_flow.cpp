@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/request_body.h"
+#include "core/exchange/request_frame.h"
 #include "core/net/cluster/fetch_requests.h"
 #include "core/schema/definitions/api_keys.h"
 

@@ -1,6 +1,7 @@
 #include "core/net/polling/probe_flow.h"
 
 #include "core/exchange/request_body.h"
+#include "core/exchange/request_frame.h"
 #include "core/groups/offsets/offset_fetch.h"
 #include "core/schema/definitions/api_keys.h"
 

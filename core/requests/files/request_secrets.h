@@ -2,6 +2,7 @@
 
 #include "core/requests/files/composed_request.h"
 #include "core/schema/schema_registry.h"
+#include "core/value/value_tree.h"
 
 #include <string_view>
 #include <vector>

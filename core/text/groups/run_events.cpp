@@ -7,6 +7,7 @@
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/groups/timeline/shared_host.h"
+#include "core/groups/timeline/unread_partitions.h"
 #include "core/text/groups/cost_text.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/group_report.h"

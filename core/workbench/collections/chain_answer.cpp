@@ -1,5 +1,6 @@
 #include "core/workbench/collections/chain_answer.h"
 
+#include "core/exchange/brokers/node_values.h"
 #include "core/text/diagnostic_json.h"
 #include "core/value/json_reader.h"
 
