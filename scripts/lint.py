@@ -196,6 +196,12 @@ def clang_tidy(tree: Tree) -> bool:
             print(f"lint: splitting {source.name}, which does not compile as a whole", flush=True)
             halves = [check(batch[: len(batch) // 2]), check(batch[len(batch) // 2 :])]
             return all(halves)
+        if COMPILE_ERROR in result.stdout:
+            # In a unity build, a source may rely on the includes of those before it.
+            name = unit_of(tree, batch[0][0])
+            whole = [path for path in files if path.suffix in (".h", ".cpp") and unit_of(tree, path) == name]
+            if whole != batch[0]:
+                return check([whole])
         return report(result)
 
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
