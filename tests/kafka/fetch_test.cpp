@@ -305,8 +305,7 @@ TEST_P(FetchedTopics, FollowsWhatIsWrittenUntilItIsCancelled) {
         ASSERT_FALSE(piece->problem) << piece->problem->error.text();
         EXPECT_EQ(piece->topic, topic);
         EXPECT_EQ(piece->firstOffset, next[piece->partition]);
-        std::optional<Error> fault;
-        next[piece->partition] = offsetAfter(piece->records, piece->firstOffset, fault);
+        next[piece->partition] = fetchedExtent(piece->records, piece->firstOffset).nextOffset;
         // Told as it was before the broker read the records.
         EXPECT_GE(piece->highWatermark, piece->firstOffset);
     }

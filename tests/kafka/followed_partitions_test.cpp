@@ -55,8 +55,7 @@ TEST_P(FollowedPartitions, ThatAreAddedMeanwhileAreReadToo) {
         }
         ASSERT_FALSE(piece->problem) << piece->problem->error.text();
         EXPECT_EQ(piece->firstOffset, next[piece->partition]);
-        std::optional<Error> fault;
-        next[piece->partition] = offsetAfter(piece->records, piece->firstOffset, fault);
+        next[piece->partition] = fetchedExtent(piece->records, piece->firstOffset).nextOffset;
     }
     EXPECT_EQ(next, wanted);
     EXPECT_EQ(stream->progress().partitions, 3);

@@ -41,10 +41,4 @@ FetchedExtent fetchedExtent(ByteView records, std::int64_t position) {
     return extent;
 }
 
-std::int64_t offsetAfter(ByteView records, std::int64_t position, std::optional<Error>& fault) {
-    const FetchedExtent extent = fetchedExtent(records, position);
-    fault = extent.fault;
-    return extent.nextOffset;
-}
-
 }  // namespace brokerscope

@@ -60,7 +60,7 @@ struct FetchPartition {
     }
 };
 
-// What a record set holds that was read from some position on.
+// What a record set holds that was read from some position on. It borrows those bytes.
 struct FetchedExtent {
     std::int64_t nextOffset = 0;      // behind its last whole entry, and at least that position
     ByteView records = {};            // without the entries from the first one on that repeats offsets
@@ -68,8 +68,5 @@ struct FetchedExtent {
     std::optional<Error> fault = {};  // the entries cannot be stepped through to their end
 };
 FetchedExtent fetchedExtent(ByteView records, std::int64_t position);
-
-// The next offset and the fault of that extent.
-std::int64_t offsetAfter(ByteView records, std::int64_t position, std::optional<Error>& fault);
 
 }  // namespace brokerscope

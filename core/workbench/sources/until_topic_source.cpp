@@ -34,8 +34,8 @@ bool UntilTopicSource::take(TopicChunk chunk, const TopicSink& sink) {
         findTime(chunk);
     } else {
         chunk.endOffset = std::min(chunk.endOffset, m_end.value);
-        std::optional<Error> fault;  // the source reports it
-        const std::int64_t next = offsetAfter(chunk.records, chunk.firstOffset, fault);
+        // The source reports a fault.
+        const std::int64_t next = fetchedExtent(chunk.records, chunk.firstOffset).nextOffset;
         // A segment has no high watermark, so only a further batch shows that the log goes on after the end.
         if (next > m_end.value || (next == m_end.value && chunk.segment == nullptr)) {
             m_endOffsets.try_emplace(chunk.partition, m_end.value);
