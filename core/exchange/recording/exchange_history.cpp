@@ -34,7 +34,7 @@ std::map<Uuid, std::string> topicNamesToStore(const SchemaRegistry& registry, co
     return names;
 }
 
-// What tells an exchange from all others, in whichever file it is.
+// What distinguishes an exchange from all others, in whichever file it is.
 auto historyKey(const HistoryEntry& entry) {
     const HistorySummary& summary = entry.summary;
     return std::tuple(summary.wallMs, summary.exchange, summary.correlationId, summary.apiKey, summary.requestBytes,

@@ -73,9 +73,8 @@ public:
     void setNow(std::int64_t nowNs) { m_nowNs = nowNs; }
     // Since the last call.
     std::vector<FetchPiece> takePieces() { return std::exchange(m_pieces, {}); }
-    std::optional<std::int64_t> takeTroubled() {
-        return std::exchange(m_troubledSinceNs, {});
-    }  // when the latest trouble began
+    // When the latest of those troubles began; nothing: there was none.
+    std::optional<std::int64_t> takeTroubled() { return std::exchange(m_troubledSinceNs, {}); }
     const FetchProgress& progress() const { return m_progress; }
 
 private:

@@ -7,8 +7,8 @@ namespace brokerscope {
 
 // Looks into the logs of the partitions that a reading of the lag has found:
 //
-//   ListOffsets for the log starts, the local starts and past log ends -> Fetch of the oldest unread records, in
-//   several rounds
+//   ListOffsets for the log starts, the local starts and past log ends
+//   -> Fetch of the oldest unread records, in several rounds
 //   -> ListTransactions and DescribeTransactions, if an open transaction holds a partition
 //
 // Groups are served in their order, and within the limits of the options. The flow has no failure: what it could not
@@ -52,7 +52,7 @@ private:
     std::int64_t m_nowMs;
     std::vector<Probed> m_partitions;  // into m_groups and m_options
     LogProbes m_probes;
-    Lookups m_times;  // that have no result yet
+    Lookups m_times;  // to look up, in ms since 1970
     int m_lookupRounds = 0;
     bool m_hasRejection = false;  // in the latest of those
     std::uint64_t m_fetchedBytes = 0;
