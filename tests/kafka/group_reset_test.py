@@ -12,7 +12,7 @@ import uuid
 from datetime import datetime
 from pathlib import Path
 
-from bscope import Proxy, bscope, command, objects, wait_until
+from bscope import Proxy, bscope, command, create_topic, objects, wait_until
 from real_kafka import kafka
 
 BROKER = kafka("status", "--name", sys.argv.pop(1))["bootstrap"]
@@ -37,7 +37,7 @@ def now():
 class Reset(unittest.TestCase):
     def setUp(self):
         self.name = f"reset-{uuid.uuid4()}"
-        send("CreateTopics", {"topics": [{"name": self.name, "numPartitions": 2, "replicationFactor": 1}], "timeoutMs": 30_000})
+        create_topic(("-b", BROKER), self.name, 2)
         for partition in "01":
             subprocess.run(["kcat", "-b", BROKER, "-P", "-t", self.name, "-p", partition], input=b"x\n" * 10, check=True)
         self.plan("--topic", self.name + ":0", "--to", "4", "--yes", status=0)

@@ -6,7 +6,7 @@ import subprocess
 import unittest
 from base64 import b64decode
 
-from bscope import Proxy, bscope, objects, wait_until
+from bscope import Proxy, bscope, create_topic, objects, wait_until
 from confluent_kafka import Consumer, KafkaException, Producer
 from real_kafka import Peer, kafka
 
@@ -39,8 +39,7 @@ class Cluster(unittest.TestCase):
         settings = ("offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3", "min.insync.replicas=2")
         options = [word for setting in settings for word in ("--set", setting)]
         self.direct = kafka("start", "--brokers", "3", "--name", NAME, "--port", "0", "--timeout", "240", *options)["bootstrap"]
-        body = f'{{"topics":[{{"name":"{TOPIC}","numPartitions":6,"replicationFactor":3}}],"timeoutMs":60000}}'
-        self.assertEqual(bscope("-b", self.direct, "send", "CreateTopics", "--yes", "--body", body).returncode, 0)
+        create_topic(("-b", self.direct), TOPIC, 6, 3)
 
     def write(self, peer, producer, phase):
         """Returns the committed values."""

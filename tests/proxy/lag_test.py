@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from unittest import mock
 
-from bscope import Proxy, bscope, objects, wait_until
+from bscope import Proxy, bscope, create_topic, objects, wait_until
 from confluent_kafka import Consumer, Producer, TopicPartition
 from real_kafka import kafka
 
@@ -72,7 +72,7 @@ class Lag(unittest.TestCase):
     def setUp(self):
         self.name = f"lag-{uuid.uuid4()}"  # of the topic and the group
         self.written_ms = now_ms() - TEN_MINUTES_MS
-        self.send("CreateTopics", topics=[{"name": self.name, "numPartitions": 2, "replicationFactor": 1}], timeoutMs=60000)
+        create_topic(CLUSTER, self.name, 2)
         self.consumer = Consumer(SETTINGS | {"group.id": self.name, "enable.auto.commit": False})
         self.addCleanup(self.consumer.close)
 
@@ -115,7 +115,7 @@ class Lag(unittest.TestCase):
 
     def check_a_denied_topic(self, protocol, left_out):
         denied = f"{self.name}-denied"
-        self.send("CreateTopics", topics=[{"name": denied, "numPartitions": 1, "replicationFactor": 1}], timeoutMs=60000)
+        create_topic(CLUSTER, denied)
         self.produce([b"x"] * 3)
         self.commit(3)
         member = Consumer(SETTINGS | {"group.id": self.name, "group.protocol": protocol})
@@ -172,7 +172,7 @@ class Lag(unittest.TestCase):
     def check_jumps_of_the_clock(self):
         """Part of the test above, because a group takes 30 s to become stuck."""
         topic = healthy = f"{self.name}-healthy"
-        self.send("CreateTopics", topics=[{"name": topic, "numPartitions": 2, "replicationFactor": 1}], timeoutMs=60000)
+        create_topic(CLUSTER, topic, 2)
         commands = (
             ("groups", "list", "--lag"),
             ("findings", "--group", self.name, "--group", healthy),

@@ -1,12 +1,11 @@
 """Each preset's effect on real clients, and their recovery, with the broker named secure."""
 
-import json
 import tempfile
 import time
 import unittest
 from pathlib import Path
 
-from bscope import Proxy, bscope, objects, wait_until
+from bscope import Proxy, bscope, create_topic, objects, wait_until
 from confluent_kafka import Consumer, Producer
 from real_kafka import Peer, kafka
 
@@ -61,8 +60,7 @@ class Librdkafka:
 class Presets(unittest.TestCase):
     def start(self, client, protocol, rules=""):
         self.name = f"preset-{time.time_ns()}"
-        body = {"topics": [{"name": self.name, "numPartitions": 1, "replicationFactor": 1}], "timeoutMs": 60000}
-        bscope(*UPSTREAM, "send", "CreateTopics", "--yes", "--body", json.dumps(body))
+        create_topic(UPSTREAM, self.name)
         self.rules = Path(self.enterContext(tempfile.TemporaryDirectory())) / "faults.rules"
         self.rules.write_text(rules)
         self.proxy = self.enterContext(Proxy(*UPSTREAM, "--rules", self.rules))

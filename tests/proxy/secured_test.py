@@ -8,7 +8,7 @@ import time
 import unittest
 from pathlib import Path
 
-from bscope import Proxy, bscope, objects, wait_until
+from bscope import Proxy, bscope, create_topic, objects, wait_until
 from confluent_kafka import Consumer, Producer
 from real_kafka import kafka
 
@@ -26,8 +26,7 @@ class Secured(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.topic = f"proxied-{time.time_ns()}"
-        body = f'{{"topics":[{{"name":"{self.topic}","numPartitions":2,"replicationFactor":1}}],"timeoutMs":60000}}'
-        self.assertEqual(bscope(*PLAINTEXT, "send", "CreateTopics", "--yes", "--body", body).returncode, 0)
+        create_topic(PLAINTEXT, self.topic, 2)
         self.addCleanup(
             bscope, *PLAINTEXT, "send", "DeleteTopics", "--yes", "--body", f'{{"topics":[{{"name":"{self.topic}"}}]}}'
         )

@@ -15,7 +15,7 @@ import unittest
 from contextlib import contextmanager
 from pathlib import Path
 
-from bscope import bscope, command, diagnose, objects
+from bscope import bscope, command, create_topic, diagnose, objects
 
 SCRIPTS = Path(__file__).resolve().parents[2] / "scripts"
 STATUS = subprocess.check_output([SCRIPTS / "kafka.sh", "status", "--name", "secure"], text=True)
@@ -309,8 +309,7 @@ class Sessions(WithFolder):
         calls.touch()
         script = self.folder / "token.sh"
         script.write_text(CHANGING_TOKEN)
-        topic = json.dumps({"topics": [{"name": "renewed", "numPartitions": 1, "replicationFactor": 1}], "timeoutMs": 30000})
-        bscope(*using("plain.properties"), "send", "CreateTopics", "--yes", "--body", topic)
+        create_topic(using("plain.properties"), "renewed")
         settings = {
             "security.protocol": "SASL_PLAINTEXT",
             "sasl.mechanism": "OAUTHBEARER",

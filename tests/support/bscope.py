@@ -53,6 +53,14 @@ def wait_until(condition, what, seconds=120):
     return value
 
 
+def create_topic(connection, name, partitions=1, replicas=1):
+    """The controller responds before the brokers know the topic, so this waits until its leaders answer."""
+    topic = {"name": name, "numPartitions": partitions, "replicationFactor": replicas}
+    created = bscope(*connection, "send", "CreateTopics", "--yes", "--body", json.dumps({"topics": [topic], "timeoutMs": 60_000}))
+    assert created.returncode == 0, created.stdout + created.stderr
+    wait_until(lambda: bscope(*connection, "fetch", name).returncode == 0, f"the leaders of {name}")
+
+
 class Follower:
     """A bscope that runs until the block ends; its JSON lines and its messages grow meanwhile."""
 
