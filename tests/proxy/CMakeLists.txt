@@ -17,6 +17,6 @@ foreach(suite warnings findings diagnosis production incident delivery lag_recor
   set_tests_properties(${preset}/proxy:${suite} PROPERTIES TIMEOUT 900 ENVIRONMENT "${environment}")
 endforeach()
 set_tests_properties(${preset}/proxy:secured ${preset}/proxy:scripting ${preset}/proxy:lag ${preset}/proxy:responses ${preset}/proxy:producer_check
-                     PROPERTIES LABELS kafka FIXTURES_REQUIRED secure)
-set_tests_properties(${preset}/proxy:presets PROPERTIES LABELS kafka-full FIXTURES_REQUIRED secure)
+                     PROPERTIES LABELS kafka FIXTURES_REQUIRED secure DEPENDS ${preset}/secure:Captures)
+set_tests_properties(${preset}/proxy:presets PROPERTIES LABELS kafka-full FIXTURES_REQUIRED secure DEPENDS ${preset}/secure:Captures)
 set_tests_properties(${preset}/proxy:cluster PROPERTIES LABELS kafka-full PROCESSORS 2)

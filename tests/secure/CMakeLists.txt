@@ -29,5 +29,8 @@ foreach(test start seed stop ClientConfigs MinimalAcls ${suites})
 endforeach()
 # It starts a JVM for each client file.
 set_tests_properties(${preset}/secure:OtherClients PROPERTIES LABELS kafka-full)
-# It captures every connection to the broker's port, and has no TLS secrets for those of other suites.
-set_tests_properties(${preset}/secure:Captures PROPERTIES RUN_SERIAL ON)
+# Captures takes every connection to the broker's port, and has no TLS secrets for those of other suites. They start after it.
+list(REMOVE_ITEM suites Captures)
+foreach(suite ClientConfigs MinimalAcls ${suites})
+  set_tests_properties(${preset}/secure:${suite} PROPERTIES DEPENDS ${preset}/secure:Captures)
+endforeach()
