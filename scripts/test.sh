@@ -6,13 +6,14 @@ source scripts/setup/system.sh
 
 usage() {
   cat <<'TEXT'
-Usage: scripts/test.sh [--all | --quick | --full] [--filter REGEX]
+Usage: scripts/test.sh [--ci | --all | --quick | --full] [--filter REGEX]
 
 Without options: one build, all unit and offline tests, and the window's five main tasks on one real broker. The build is that
 of scripts/run.sh if it has run and there is no build/dev.
 
   --filter REGEX  build and run only the tests whose name matches, such as unit/core/groups or Suite.Case
-  --all           what CI runs: also the offline core under the sanitizers of g++, fuzz corpora, linters, and secured and failing brokers
+  --ci            what CI runs: also the offline core under the sanitizers of g++, fuzz corpora, linters, and most broker tests
+  --all           as --ci, and also the long tests, such as those with failing brokers and with Kafka's own classes
   --quick         as --all, but without the sanitizer build
   --full          as --all, and also fuzzing, the oldest Kafka, every variant of the broker tests, clang-tidy and g++ on everything,
                   the build without Qt, the compile checks for macOS and mingw, and the newest toolchain (needs micromamba)
@@ -21,7 +22,7 @@ Tests that lack an optional tool are skipped and named. With CI=true in the envi
 TEXT
 }
 
-all=0 quick=0 full=0 filter=()
+all=0 quick=0 full=0 level=all filter=()
 
 say() { echo "test: $*" >&2; }
 fail() { say "$*"; exit 1; }
@@ -32,6 +33,7 @@ end_phase() {
 
 while [ $# -gt 0 ]; do
   case $1 in
+    --ci) all=1 level=ci; shift ;;
     --all) all=1; shift ;;
     --quick) quick=1; shift ;;
     --full) full=1; shift ;;
@@ -46,7 +48,7 @@ done
 if [ $full = 1 ]; then
   level=full preset=full groups=(kafka secure test fuzz editor full)
 elif [ $all = 1 ] || [ $quick = 1 ]; then
-  level=all preset=dev groups=(kafka secure test)
+  preset=dev groups=(kafka secure test)
 else
   level=basic preset=dev groups=(kafka)
   # The tests go on top of what scripts/run.sh has built, unless there is a development build.

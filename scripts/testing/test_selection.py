@@ -13,7 +13,20 @@ from test_catalog import Test
 sys.path.append(str(Path(__file__).resolve().parents[1] / "checks"))
 from releases import NEWEST, OLDEST, RELEASES  # noqa: E402
 
-EXCLUDED_BY_LEVEL = {"basic": r"^label:.*(kafka|lint|fuzz|full)", "all": r"^label:.*full", "full": None}
+# Continuous integration has no time for these. CONTRIBUTING.md says when to run them.
+LONG_TESTS = (
+    rf"^fixture:(state|expiry|replay)-|^fixture:.*{OLDEST}",  # a broker for a few cases
+    r"/kafka:(group-actions|watch-gaps|exchange-info)|/faults:failover|/routing:two_clusters|/scenarios:kafka",  # own brokers
+    r"/kafka:Kafka/(GroupDepartures|GroupScenarios)\.",  # they need an idle machine
+    r"/kafka:(schemas|conformance|assignor-classes)|/payloads:apicurio",  # comparisons with other programs
+    r"/library:InstalledHeaders",
+)
+EXCLUDED_BY_LEVEL = {
+    "basic": r"^label:.*(kafka|lint|fuzz|full)",
+    "ci": "|".join([r"^label:.*full", *LONG_TESTS]),
+    "all": r"^label:.*full",
+    "full": None,
+}
 # Every level connects, composes, inspects bytes, watches a group and browses offsets in the window, on one broker.
 MAIN_TASKS = r"/gui:(ConnectedWindow|Inspecting|GroupsOfTheWindow|TopicsOfTheWindow)\."
 # These share a program, and therefore its label, with tests that need a broker.

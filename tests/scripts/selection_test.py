@@ -41,6 +41,7 @@ class Levels(unittest.TestCase):
         Test("dev/gui:ConnectedWindow.Sends", ("kafka",), is_case=True),
         Test("dev/secure:Logins", ("kafka",)),
         Test("dev/lint:ruff", ("python-lint",)),
+        Test("dev/faults:failover-of-one", ("kafka",)),
         Test("dev/faults:limits", ("full",)),
     ]
 
@@ -49,7 +50,8 @@ class Levels(unittest.TestCase):
 
     def test_each_level_adds_tests(self):
         self.assertEqual(self.names("basic"), ["all", "ConnectedWindow.Sends"])
-        self.assertEqual(self.names("all"), [*self.names("basic"), "Logins", "ruff"])
+        self.assertEqual(self.names("ci"), [*self.names("basic"), "Logins", "ruff"])
+        self.assertEqual(self.names("all"), [*self.names("ci"), "failover-of-one"])
         self.assertEqual(self.names("full"), [*self.names("all"), "limits"])
 
     def test_a_filter_selects_from_every_level_and_prefers_whole_programs(self):
