@@ -1,5 +1,7 @@
 #include "core/proxy/fault_injector.h"
 
+#include "core/proxy/rule_parts.h"
+
 #include <algorithm>
 
 namespace brokerscope {
@@ -59,10 +61,16 @@ void FaultInjector::match(bool isOnResponse, const FieldSource& exchange, std::i
             continue;
         }
         m_jitter = 2 * active.draw() - 1;
-        if (apply(rule)) {
-            active.firstHitNs = active.hits++ == 0 ? nowNs : active.firstHitNs;
-            return;
+        if (active.waitingParts.empty()) {
+            active.waitingParts = ruleParts(rule);
         }
+        if (std::erase_if(active.waitingParts, apply) == 0) {
+            continue;
+        }
+        if (active.waitingParts.empty() && active.hits++ == 0) {
+            active.firstHitNs = nowNs;
+        }
+        return;
     }
 }
 

@@ -19,7 +19,8 @@ public:
     // From -1 to 1, for the rule that match() is offering.
     double jitter() const { return m_jitter; }
     bool hasRules(bool isOnResponse) const;
-    // Offers the exchange to the matching rules of that side, in their order, until `apply` returns true: one hit.
+    // Offers the exchange to the matching rules of that side, in their order, until `apply` returns true.
+    // `apply` gets each of a rule's parts (rule_parts.h) that still waits. When all have applied, that is one hit.
     void match(bool isOnResponse, const FieldSource& exchange, std::int64_t nowNs,
                const std::function<bool(const FaultRule&)>& apply);
     // In the order of the rules.
@@ -34,6 +35,7 @@ private:
         std::int64_t addedNs = 0;
         std::uint64_t matches = 0;
         std::mt19937 random;
+        std::vector<FaultRule> waitingParts;
 
         bool isExpired(std::int64_t nowNs) const;
         bool isUsedUp(std::int64_t nowNs) const { return hits >= rule.count.value_or(UINT64_MAX) || isExpired(nowNs); }

@@ -113,8 +113,8 @@ void ProxyPolicy::applyRules(ProxiedExchange& proxied, bool isOnResponse, std::i
     const ExchangeFields fields(m_registry, seen, m_options.schemas, m_options.limits);
     m_faults.match(isOnResponse, fields, nowNs, [&](const FaultRule& rule) {
         const bool isApplied = applyActions(rule, proxied, isOnResponse);
-        const bool isMarked = rule.isOnBothSides && std::ranges::count(proxied.exchange.notes, std::vector{rule.text},
-                                                                       &Diagnostic::arguments) > 0;
+        const bool isMarked =
+            std::ranges::contains(proxied.exchange.notes, std::vector{rule.text}, &Diagnostic::arguments);
         if (isApplied && !isMarked) {
             markAltered(proxied, rule.text);
         }

@@ -97,6 +97,32 @@ protected:
     ProxyMachine m_machine{m_policy, {}, [this](Exchange exchange) { m_published.push_back(std::move(exchange)); }};
 };
 
+TEST_F(ProxiedConnection, ARuleFindsItsPartitionsInOneResponseOrInSeveral) {
+    const auto body = [](std::string_view partitions) {
+        return fmt::format(R"({{"responses":[{{"name":"t","partitionResponses":[{}]}}]}})", partitions);
+    };
+    const auto expectChange = [&](std::string_view before, std::string_view after, std::uint64_t hits) {
+        EXPECT_THAT(roundTrip(kProduce, 9, body(before)), ElementsAre(responseOf(kProduce, 9, 1, body(after))))
+            << before;
+        EXPECT_THAT(m_policy.faults().hits(), ElementsAre(hits)) << before;
+    };
+    const std::string set = R"(set response.responses[name:"t"].partitionResponses)";
+    useRules(fmt::format(
+        "=> {0}[index:0].errorCode=6 and {0}[index:1].errorCode=7 and {0}[index:0].baseOffset=9 count=2", set));
+    expectChange(R"({"index":1})", R"({"index":1,"errorCode":7})", 0);
+    expectChange(R"({"index":1})", R"({"index":1})", 0);
+    expectChange(R"({"index":0})", R"({"index":0,"errorCode":6,"baseOffset":9})", 1);
+    expectChange(R"({"index":1},{"index":0})", R"({"index":1,"errorCode":7},{"index":0,"errorCode":6,"baseOffset":9})",
+                 2);
+    EXPECT_EQ(m_published.back().notes.size(), 1U);
+    expectChange(R"({"index":1},{"index":0})", R"({"index":1},{"index":0})", 2);
+
+    // The second action means the partition that the first one has renumbered.
+    useRules(fmt::format("=> {0}[index:0].index=1 and {0}[index:1].errorCode=7", set));
+    expectChange(R"({"index":1})", R"({"index":1})", 0);
+    expectChange(R"({"index":0})", R"({"index":1,"errorCode":7})", 1);
+}
+
 TEST_F(ProxiedConnection, EveryBrokerAddressIsRewrittenAndNothingElse) {
     const auto expectRewritten = [this](int key, int first, const std::string& pattern) {
         for (int version = first; version <= schemas().api(key)->response.max; ++version) {
