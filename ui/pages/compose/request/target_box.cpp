@@ -1,5 +1,6 @@
 #include "ui/pages/compose/request/target_box.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/widgets/elided_line_edit.h"
 #include "ui/widgets/problem_outline.h"
 
@@ -121,13 +122,13 @@ void TargetBox::fill() {
     {
         const QSignalBlocker blocker(this);
         clear();
-        addItem(m_routing.isEmpty() ? tr("auto") : tr("auto: %1").arg(m_routing), QStringLiteral("auto"));
+        addItem(m_routing.isEmpty() ? tr("auto") : tr("auto: %1").arg(visibleText(m_routing)), QStringLiteral("auto"));
         addItem(tr("any broker"), QStringLiteral("any"));
         addItem(tr("controller"), QStringLiteral("controller"));
         if (m_snapshot) {
             for (const BrokerInfo& broker : m_snapshot->brokers) {
-                addItem(tr("broker %1 · %2").arg(broker.id).arg(QString::fromStdString(broker.endpoint.toString())),
-                        QString::number(broker.id));
+                const QString address = visibleText(QString::fromStdString(broker.endpoint.toString()));
+                addItem(tr("broker %1 · %2").arg(broker.id).arg(address), QString::number(broker.id));
             }
         }
         addOtherClusters();

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/broker_lane.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
 
@@ -44,7 +45,7 @@ void paintBrokerLane(const TimeAxis& axis, std::span<const EventSentence> events
     const QFontMetrics metrics(smallFont());
     painter.setPen(axis.palette().text);
     for (const auto& [bar, event] : bars) {
-        const QString caption = QString::fromStdString(event->caption);
+        const QString caption = visibleText(QString::fromStdString(event->caption));
         const int width = metrics.horizontalAdvance(caption) + (2 * kCaptionRoom);
         for (const int left : {bar.right() + 1, bar.left() - width}) {
             const QRect label(left, lane.top(), width, lane.height());

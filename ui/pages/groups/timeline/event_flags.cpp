@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/event_flags.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/pages/groups/drawing/timeline_colours.h"
 #include "ui/pages/groups/timeline/time_axis.h"
 #include "ui/style/fonts.h"
@@ -30,7 +31,7 @@ void placeLabels(std::vector<EventFlag>& flags, const QRect& area) {
     for (EventFlag& flag : flags) {
         const auto [width, isNew] = widths.try_emplace(flag.event->caption);
         if (isNew) {
-            width->second = metrics.horizontalAdvance(QString::fromStdString(flag.event->caption));
+            width->second = metrics.horizontalAdvance(visibleText(QString::fromStdString(flag.event->caption)));
         }
         for (const int left : {flag.bar.left(), std::max(area.left(), flag.bar.right() - width->second)}) {
             const QRect label(std::min(left, area.right() - width->second), area.top(), width->second + 1,
@@ -90,7 +91,7 @@ void paintFlags(const TimeAxis& axis, std::span<const EventFlag> flags) {
         if (!flag.label.isEmpty()) {
             painter.setPen(isWarning ? palette.error : palette.text);
             painter.drawText(flag.label, Qt::AlignLeft | Qt::AlignVCenter | int{Qt::TextSingleLine},
-                             QString::fromStdString(flag.event->caption));
+                             visibleText(QString::fromStdString(flag.event->caption)));
         }
     }
 }

@@ -2,6 +2,7 @@
 
 #include "core/groups/events/undated_time.h"
 #include "core/groups/timeline/group_tasks.h"
+#include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
 
 #include <QCoreApplication>
@@ -117,7 +118,7 @@ QString FoldedRows::nameOf(LaneRow row, const QTimeZone& zone) const {
         return band != nullptr ? band->name : QString();
     }
     if (fold->stem.size() > prefix().size()) {
-        return QString::fromStdString(fold->stem.substr(prefix().size()));
+        return visibleText(QString::fromStdString(fold->stem.substr(prefix().size())));
     }
     if (fold->sinceMs < 0 || isUndated(fold->sinceMs)) {
         return QCoreApplication::translate("Timeline", "earlier");

@@ -1,6 +1,7 @@
 #include "ui/pages/groups/timeline/lane_names.h"
 
 #include "core/text/groups/group_situation.h"
+#include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/folded_rows.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
@@ -53,7 +54,7 @@ LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
             return {scene.folded->nameOf(row, scene.zone), {}, false};
         case LaneKind::MembersHeading:
             if (!scene.namePrefix.empty()) {
-                const QString prefix = QString::fromStdString(std::string(scene.namePrefix));
+                const QString prefix = visibleText(QString::fromStdString(std::string(scene.namePrefix)));
                 return {QCoreApplication::translate("Timeline", "Members: %1…").arg(prefix), {}, false};
             }
             if (scene.layout.sizes().member < QFontMetrics(scene.smallFont).ascent()) {
@@ -71,7 +72,7 @@ LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
             if (isStillClassic(*scene.lanes.timeline(), lane)) {
                 beside = QCoreApplication::translate("Timeline", "classic");
             }
-            return {memberRowName(row, scene), beside, hasLeft(lane, *scene.lanes.timeline())};
+            return {memberRowName(row, scene), visibleText(beside), hasLeft(lane, *scene.lanes.timeline())};
         }
         case LaneKind::Partition:
             break;

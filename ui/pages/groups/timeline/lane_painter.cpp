@@ -1,6 +1,7 @@
 #include "ui/pages/groups/timeline/lane_painter.h"
 
 #include "core/groups/timeline/departures.h"
+#include "ui/models/base/value_format.h"
 #include "ui/pages/groups/drawing/bar_painter.h"
 #include "ui/pages/groups/drawing/timeline_colours.h"
 #include "ui/pages/groups/timeline/fold_painter.h"
@@ -38,7 +39,7 @@ QStringList memberLabels(const MemberInterval& interval, const TimelineScene& sc
     if (!scene.words.assignment) {
         return {counted};
     }
-    const QString all = scene.words.assignment(interval.assigned);
+    const QString all = visibleText(scene.words.assignment(interval.assigned));
     const QString topic = QString::fromStdString(interval.assigned->front().name) + u' ';
     const bool isOneTopic = interval.assigned->size() == 1 && all.startsWith(topic);
     return {all, isOneTopic ? all.mid(topic.size()) : all, counted};
@@ -54,7 +55,7 @@ QString markLabel(const LaneMark& mark) {
         case LaneMark::Kind::Deleted:
             return QCoreApplication::translate("Timeline", "group deleted");
         case LaneMark::Kind::TopicChanged:
-            return QString::fromStdString(mark.words);
+            return visibleText(QString::fromStdString(mark.words));
         default:
             return {};
     }

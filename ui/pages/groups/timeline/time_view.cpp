@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/time_view.h"
 
+#include "ui/models/base/value_format.h"
 #include "ui/pages/groups/timeline/time_axis.h"
 #include "ui/parts/group_words.h"
 #include "ui/style/metrics.h"
@@ -312,7 +313,7 @@ bool TimeView::viewportEvent(QEvent* event) {
     if (event->type() == QEvent::Leave) {
         hover(-1);
     } else if (const auto* help = event->type() == QEvent::ToolTip ? dynamic_cast<QHelpEvent*>(event) : nullptr) {
-        QToolTip::showText(help->globalPos(), toolTipAt(help->pos()), viewport());
+        QToolTip::showText(help->globalPos(), visibleText(toolTipAt(help->pos()), true), viewport());
         return true;
     }
     return QAbstractScrollArea::viewportEvent(event);

@@ -23,6 +23,14 @@ TEST(TargetBox, WishesTheRoomOfItsTextAndGivesWay) {
     EXPECT_LT(box.sizeHint().width(), 400);
 }
 
+TEST(TargetBox, ControlCharactersOfAHostAreVisible) {
+    TargetBox box;
+    const auto snapshot = std::make_shared<ClusterSnapshot>();
+    snapshot->brokers = {{1, {"two\nlines", 9092}, {}, false}};
+    box.setSnapshot(snapshot);
+    EXPECT_EQ(box.itemText(box.count() - 1).toStdString(), "broker 1 · two\\u000alines:9092");
+}
+
 TEST(TargetBox, ItsListShowsWholeAddresses) {
     TargetBox box;
     const auto snapshot = std::make_shared<ClusterSnapshot>();
