@@ -141,6 +141,8 @@ BROKERSCOPE_MESSAGE(HostUnknown, "HOST_UNKNOWN", "cannot resolve host {0}: {1}{2
 BROKERSCOPE_MESSAGE(TimedOut, "TIMED_OUT", "{0}: no response within {1:ms}{2}")         // {0} what, {1} ms
 // {0} address, {1} cause
 BROKERSCOPE_MESSAGE(ConnectionClosed, "CONNECTION_CLOSED", "{0} closed the connection without a response: {1}")
+// {0} address, {1} reason
+BROKERSCOPE_MESSAGE(ReauthenticationFailed, "REAUTHENTICATION_FAILED", "re-authentication with {0} failed: {1}")
 // {0} broker, {1} first byte that does not decode, {2} reason
 BROKERSCOPE_MESSAGE(AnswerMalformed, "ANSWER_MALFORMED", "malformed response from {0}: byte {1}, {2}")
 // {0} address, {1} bytes

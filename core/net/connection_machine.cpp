@@ -374,8 +374,8 @@ TransportError ConnectionMachine::loginFailure(const Error& error, bool isRenewa
     if (!isRenewal || error.id == MessageId::Cancelled) {
         return {error, std::nullopt};
     }
-    const std::string reason = "re-authentication failed: " + error.text();
-    return {failure(MessageId::ConnectionClosed, {m_settings.broker.toString(), reason}).error(), std::nullopt};
+    return {failure(MessageId::ReauthenticationFailed, {m_settings.broker.toString(), error.text()}).error(),
+            std::nullopt};
 }
 
 void ConnectionMachine::verifyPeer() {

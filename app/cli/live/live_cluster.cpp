@@ -340,10 +340,19 @@ int statusOfError(const Error& error) {
         return isConfigError(error.id) ? kUsageError : kNoAnswer;
     }
     static constexpr std::array kUnreached{
-        MessageId::NoBroker,         MessageId::ConnectRefused,    MessageId::HostUnknown,
-        MessageId::TimedOut,         MessageId::NotKafka,          MessageId::Cancelled,
-        MessageId::ConnectionClosed, MessageId::FrameSizeNegative, MessageId::FrameSizeTooLarge,
-        MessageId::FrameSizeZero,    MessageId::FrameSizeTooSmall, MessageId::CorrelationUnexpected,
+        MessageId::NoBroker,
+        MessageId::ConnectRefused,
+        MessageId::HostUnknown,
+        MessageId::TimedOut,
+        MessageId::NotKafka,
+        MessageId::Cancelled,
+        MessageId::ConnectionClosed,
+        MessageId::FrameSizeNegative,
+        MessageId::FrameSizeTooLarge,
+        MessageId::FrameSizeZero,
+        MessageId::FrameSizeTooSmall,
+        MessageId::CorrelationUnexpected,
+        MessageId::ReauthenticationFailed,
     };
     return std::find(kUnreached.begin(), kUnreached.end(), error.id) != kUnreached.end() ? kNoAnswer : kUsageError;
 }

@@ -364,7 +364,8 @@ void LagJob::send(SendRequest request, SendJob::Composer compose, const SendJob:
 }
 
 void LagJob::brokerFailed(const Endpoint& broker, const Error& error) {
-    if (m_isAskingReplicas || (error.id == MessageId::ConnectionClosed && restartAfterPause())) {
+    const bool isLost = error.id == MessageId::ConnectionClosed || error.id == MessageId::ReauthenticationFailed;
+    if (m_isAskingReplicas || (isLost && restartAfterPause())) {
         return;
     }
     if (m_brokers.size() > 1 && error.id != MessageId::NoCommonVersion && error.id != MessageId::Cancelled) {
