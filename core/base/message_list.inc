@@ -30,7 +30,7 @@ BROKERSCOPE_MESSAGE(NanUnusual, "NAN_UNUSUAL", "non-canonical NaN: {0}")        
 BROKERSCOPE_MESSAGE(NullMarkerUnusual, "NULL_MARKER_UNUSUAL",
                     "null marker is {0}; Kafka writes 1 for a non-null struct and -1 for null (0 in a tagged field)")
 // {0} count, {1} bytes left
-BROKERSCOPE_MESSAGE(TagCountBeyondEnd, "TAG_COUNT_BEYOND_END", "tag count {0} > {1:bytes} left")
+BROKERSCOPE_MESSAGE(TagCountBeyondEnd, "TAG_COUNT_BEYOND_END", "tag count {0} needs more than the {1:bytes} left")
 // {0} size, {1} bytes left
 BROKERSCOPE_MESSAGE(TagSizeBeyondEnd, "TAG_SIZE_BEYOND_END", "tag size {0} > {1:bytes} left")
 // {0} tag, {1} the one before

@@ -59,7 +59,8 @@ TEST(Cases, C019_TagsOutOfOrderOrRepeated) {
 TEST(Cases, C020_HostileTagCountOrSize) {
     const auto count = decodeBody("ApiVersionsResponse", 3, "00000100000000ffffffff0f");
     ASSERT_NE(diagnosticOf(*count, MessageId::TagCountBeyondEnd), nullptr);
-    EXPECT_EQ(diagnosticOf(*count, MessageId::TagCountBeyondEnd)->text(), "tag count 4294967295 > 0 bytes left");
+    EXPECT_EQ(diagnosticOf(*count, MessageId::TagCountBeyondEnd)->text(),
+              "tag count 4294967295 needs more than the 0 bytes left");
     const auto size = decodeBody("ApiVersionsResponse", 3, "000001000000000100ffffff7f");
     ASSERT_NE(diagnosticOf(*size, MessageId::TagSizeBeyondEnd), nullptr);
     EXPECT_EQ(diagnosticOf(*size, MessageId::TagSizeBeyondEnd)->text(), "tag size 268435455 > 0 bytes left");
