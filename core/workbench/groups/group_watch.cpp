@@ -363,7 +363,7 @@ void GroupWatch::follow(std::map<std::int32_t, std::int64_t> starts, std::int64_
             m_problems.seen(partition);
             m_missed->end(partition, events);
             m_sources.recordsBlind(partition, m_status.offsetsPartitions, currentTime().wallMs,
-                                   "its records are not read, to save traffic", events);
+                                   "its records are not read, to limit our load on the cluster", events);
         }
     }
     m_followed = std::move(starts);
