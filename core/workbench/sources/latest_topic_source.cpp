@@ -63,8 +63,14 @@ void LatestTopicSource::noteCompaction(const TopicChunk& chunk) {
     BatchIterator entries(chunk.records);
     for (BatchEntry entry; entries.next(entry) && offsets.next < chunk.endOffset;) {
         if (entry.kind == EntryKind::Message) {
-            // A compressed message set has only its last offset, so a gap before it cannot be seen.
-            offsets.next = entry.offset + 1;
+            // The offset of a compressed message is that of its last record, and it has no count.
+            RecordReader& reader = m_shared.reader;
+            reader.open(entry);
+            while (reader.next() && offsets.next < chunk.endOffset) {
+                offsets.hasGap = offsets.hasGap || reader.record().offset > offsets.next;
+                offsets.next = std::max(offsets.next, reader.record().offset + 1);
+            }
+            reader.takeRemarks();
         } else if (entry.kind == EntryKind::Batch) {
             const BatchHeader header = BatchHeader::read(entry.bytes);
             const bool lacksRecords = !header.isControl() && header.recordsCount <= header.lastOffsetDelta;

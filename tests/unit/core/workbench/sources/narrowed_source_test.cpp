@@ -1,5 +1,6 @@
 #include "core/workbench/sources/narrowed_source.h"
 
+#include "core/records/writing/message_set.h"
 #include "core/workbench/sources/fetch_topic_source.h"
 #include "core/workbench/sources/file_topic_source.h"
 #include "tests/unit/core/workbench/topics/written_topic.h"
@@ -147,6 +148,20 @@ TEST_F(NarrowedSourceTest, CompactionMattersOnlyBeforeAnEnd) {
     EXPECT_TRUE(isCompacted(endAtOffset(2)));
     EXPECT_TRUE(isCompacted(endAtTime(2000)));
     EXPECT_FALSE(isCompacted(endAtTime(5000))) << "the end is that of the log";
+}
+
+TEST_F(NarrowedSourceTest, CompactionIsAlsoSeenBetweenCompressedMessages) {
+    const auto isCompacted = [this](std::uint8_t lastOffset) {
+        stream = std::make_shared<FetchStream>();
+        const std::vector<NewRecord> records(2);
+        appendBytes(messageSetOfRecords(records, 1, CompressionType::None));
+        ByteBuffer wrapper = messageSetOfRecords(records, 1, CompressionType::Gzip);
+        wrapper.at(sizeof(std::int64_t) - 1) = lastOffset;  // no checksum covers it
+        appendBytes(wrapper);
+        return read(endAtOffset(3), true).status.latest.value().isCompacted;
+    };
+    EXPECT_FALSE(isCompacted(3));
+    EXPECT_TRUE(isCompacted(4));
 }
 
 TEST_F(NarrowedSourceTest, ARecordWithoutAKeyIsOnlyCounted) {
