@@ -31,7 +31,10 @@ TYPED_IN_TESTS = "tests/bench/bench_*.py"
 # Each program has one of these, so a batch renames them.
 ENTRY_POINTS = ("main", "LLVMFuzzerTestOneInput")
 MAX_BATCH_BYTES = 1_400_000
+# Beside the tests, clang-tidy gives way to them, but gets enough time to end before they do.
+NICENESS = 3
 DECLARED_NAME = re.compile(r"^(?!namespace|TEST|using namespace)\w[^(=;{\n]*?[ *&](\w+)(?: ?[(=;{\[]| :| final)", re.MULTILINE)
+UNNAMED_NAMESPACE = re.compile(r"^namespace \{$.*?^\}  // namespace$", re.MULTILINE | re.DOTALL)
 INCLUDED_FILE = re.compile(r'^#include "(.+)"', re.MULTILINE)
 COMPILE_ERROR = "[clang-diagnostic-error]"
 
@@ -39,10 +42,27 @@ Unit = list[Path]  # the new files of one library or program
 
 
 @dataclass
+class Names:
+    """Outside of classes and functions, as far as a pattern can tell."""
+
+    declared: set[str] = field(default_factory=set)  # by sources
+    hiding: set[str] = field(default_factory=set)  # by unnamed namespaces, although a header has that name too
+    borrowed: set[str] = field(default_factory=set)  # used from headers
+
+    def clash(self, other: Names) -> bool:
+        return bool(self.declared & other.declared or self.hiding & other.borrowed or self.borrowed & other.hiding)
+
+    def add(self, other: Names) -> None:
+        self.declared |= other.declared
+        self.hiding |= other.hiding
+        self.borrowed |= other.borrowed
+
+
+@dataclass
 class Batch:
     has_programs: bool
     units: list[Unit] = field(default_factory=list)
-    names: set[str] = field(default_factory=set)
+    names: Names = field(default_factory=Names)
     size: int = 0
 
 
@@ -134,29 +154,32 @@ def files_to_check(tree: Tree, files: list[Path]) -> list[Path]:
     return [path for path in files if path in changed or includes_changed_header(path)]
 
 
-def declared_names(tree: Tree, unit: Unit) -> set[str]:
-    """What its sources declare outside of classes and functions, as far as a pattern can tell."""
-    sources = ((tree.root / path).read_text() for path in unit if path.suffix == ".cpp")
-    return {name for text in sources for name in DECLARED_NAME.findall(text)} - set(ENTRY_POINTS)
+def names_of(tree: Tree, unit: Unit, in_headers: set[str]) -> Names:
+    text = "\n".join((tree.root / path).read_text() for path in unit if path.suffix == ".cpp")
+    declared = set(DECLARED_NAME.findall(text)) - set(ENTRY_POINTS)
+    hiding = in_headers.intersection(DECLARED_NAME.findall("\n".join(UNNAMED_NAMESPACE.findall(text))))
+    return Names(declared, hiding, in_headers.intersection(re.findall(r"(?<![.>\w])\w+", text)) - hiding)
 
 
 def batches_of(tree: Tree, units: list[Unit]) -> list[list[Unit]]:
-    """Joins neighbouring units that declare different names. The largest batch is first, so that none runs alone at the end.
+    """Joins neighbouring units whose names do not clash. The largest batch is first, so that none runs alone at the end.
 
     Programs stay among themselves: their global using-directives would make names in GoogleTest's headers ambiguous.
     """
+    headers = ((tree.root / path).read_text() for path in walk(tree.root) if path.suffix == ".h")
+    in_headers = {name for text in headers for name in DECLARED_NAME.findall(text)}
     batches: list[Batch] = []
     for unit in sorted(units):
-        names = declared_names(tree, unit)
+        names = names_of(tree, unit, in_headers)
         size = sum((tree.root / path).stat().st_size for path in unit)
         is_program = unit[0].parent.as_posix() in PROGRAM_FOLDERS
         with_room = (one for one in reversed(batches) if one.has_programs == is_program and one.size + size <= MAX_BATCH_BYTES)
-        batch = next((one for one in with_room if one.names.isdisjoint(names)), None)
+        batch = next((one for one in with_room if not one.names.clash(names)), None)
         if batch is None:
             batch = Batch(has_programs=is_program)
             batches.append(batch)
         batch.units.append(unit)
-        batch.names |= names
+        batch.names.add(names)
         batch.size += size
     return [batch.units for batch in sorted(batches, key=lambda batch: -batch.size)]
 
@@ -173,7 +196,7 @@ def write_batch(folder: Path, units: list[Unit]) -> Path:
 
 def clang_tidy(tree: Tree) -> bool:
     """Most of clang-tidy's time goes into the headers of Qt and the standard library: read them once for many files."""
-    os.nice(10)
+    os.nice(NICENESS)
     os.environ["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"  # huge pages make it faster
     files = tree.new_files("c++")
     units: dict[Path, Unit] = defaultdict(list)
@@ -193,7 +216,8 @@ def clang_tidy(tree: Tree) -> bool:
         result = subprocess.run([*command, source], cwd=tree.root, capture_output=True, text=True, check=False)
         if len(batch) > 1 and COMPILE_ERROR in result.stdout:
             # The build never joins these units, so a clash of their names is no fault.
-            print(f"lint: splitting {source.name}, which does not compile as a whole", flush=True)
+            error = next(line for line in result.stdout.splitlines() if COMPILE_ERROR in line)
+            print(f"lint: splitting {source.name}, which doubles its time: {error}", flush=True)
             halves = [check(batch[: len(batch) // 2]), check(batch[len(batch) // 2 :])]
             return all(halves)
         if COMPILE_ERROR in result.stdout:

@@ -70,6 +70,15 @@ class LintTest(unittest.TestCase):
                 files[name % "net"] += NULL_AS_ZERO
                 self.assertIn("modernize-use-nullptr", lint("clang-tidy", files).stdout)
 
+    def test_a_unit_that_hides_a_name_of_a_header_is_checked_apart_at_once(self):
+        files = {
+            "core/base/a.cpp": "namespace {\nstruct Row {};\n}  // namespace\n",
+            "core/net/row.h": "#pragma once\nstruct Row {};\n",
+            "core/net/a.cpp": '#include "core/net/row.h"\nRow firstRow();\n',
+        }
+        result = lint("clang-tidy", files)
+        self.assertEqual((result.returncode, result.stdout), (0, ""))
+
     def test_a_unit_that_does_not_compile_fails(self):
         result = lint("clang-tidy", {"core/base/a.cpp": "struct Row {};\n", "core/net/a.cpp": "Missing missing();\n"})
         self.assertEqual(result.returncode, 1)
