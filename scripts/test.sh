@@ -12,8 +12,8 @@ Without options: one build, all unit and offline tests, and the window's five ma
 of scripts/run.sh if it has run and there is no build/dev.
 
   --filter REGEX  build and run only the tests whose name matches, such as unit/core/groups or Suite.Case
-  --ci            what CI runs: also the offline core under the sanitizers of g++, fuzz corpora, linters, and most broker tests
-  --all           as --ci, and also the long tests, such as those with failing brokers and with Kafka's own classes
+  --ci            what CI runs: also the offline core under the sanitizers of g++, fuzz corpora, linters, and the main broker tests
+  --all           as --ci, and also the other tests with real, secured and failing brokers
   --quick         as --all, but without the sanitizer build
   --full          as --all, and also fuzzing, the oldest Kafka, every variant of the broker tests, clang-tidy and g++ on everything,
                   the build without Qt, the compile checks for macOS and mingw, and the newest toolchain (needs micromamba)

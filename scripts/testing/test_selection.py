@@ -13,20 +13,14 @@ from test_catalog import Test
 sys.path.append(str(Path(__file__).resolve().parents[1] / "checks"))
 from releases import NEWEST, OLDEST, RELEASES  # noqa: E402
 
-# Continuous integration has no time for these. CONTRIBUTING.md says when to run them.
-LONG_TESTS = (
-    rf"^fixture:(state|expiry|replay)-|^fixture:.*{OLDEST}",  # a broker for a few cases
-    r"/kafka:(group-actions|watch-gaps|exchange-info)|/faults:failover|/routing:two_clusters|/scenarios:kafka",  # own brokers
-    r"/kafka:Kafka/(GroupDepartures|GroupScenarios)\.",  # they need an idle machine
-    r"/kafka:(schemas|conformance|assignor-classes)|/payloads:apicurio",  # comparisons with other programs
-    r"/library:InstalledHeaders",
-)
 EXCLUDED_BY_LEVEL = {
     "basic": r"^label:.*(kafka|lint|fuzz|full)",
-    "ci": "|".join([r"^label:.*full", *LONG_TESTS]),
+    "ci": r"^label:.*(kafka|full)|/library:InstalledHeaders",
     "all": r"^label:.*full",
     "full": None,
 }
+# Beside the main tasks: every API at every version, what released versions printed, the guide, logins and the write gate.
+BROKER_TESTS_OF_CI = rf"^fixture:(check-{NEWEST}|compatibility|guide)$|/secure:(Logins|Denials|Secrets)|/kafka:write-gate"
 # Every level connects, composes, inspects bytes, watches a group and browses offsets in the window, on one broker.
 MAIN_TASKS = r"/gui:(ConnectedWindow|Inspecting|GroupsOfTheWindow|TopicsOfTheWindow)\."
 # These share a program, and therefore its label, with tests that need a broker.
@@ -94,6 +88,8 @@ def matches(pattern: str, test: Test) -> bool:
 
 
 def is_in_level(test: Test, level: str) -> bool:
+    if level == "ci" and matches(BROKER_TESTS_OF_CI, test):
+        return True
     excluded = EXCLUDED_BY_LEVEL[level]
     return excluded is None or not matches(excluded, test) or matches(MAIN_TASKS, test) or matches(OFFLINE_GUI_TESTS, test)
 
