@@ -9,6 +9,9 @@
 #include <QPointer>
 #include <QTimer>
 
+#include <algorithm>
+#include <array>
+
 namespace brokerscope {
 namespace {
 
@@ -57,12 +60,39 @@ public:
     SuggestionKeys(QComboBox& box, ListKind kind) : QObject(&box), m_box(box), m_kind(kind) {}
 
 protected:
-    // The completer then passes the key on, which ends the editing as it does without a list.
-    bool eventFilter(QObject* /*watched*/, QEvent* event) override {
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        if (watched == &m_box) {
+            return leavesToParent(*event);
+        }
         const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
         if (key != Qt::Key_Tab && key != Qt::Key_Return && key != Qt::Key_Enter) {
             return false;
         }
+        takeSuggestion();
+        if (key == Qt::Key_Tab) {
+            return false;
+        }
+        // The completer would pass Enter to the box without its event filters, of which one ends the editing.
+        QCoreApplication::sendEvent(&m_box, event);
+        return true;
+    }
+
+private:
+    // With these, the box would replace the text by an entry that the user has not seen.
+    bool leavesToParent(QEvent& event) const {
+        bool steps = event.type() == QEvent::Wheel;
+        if (event.type() == QEvent::KeyPress && m_kind == ListKind::Open) {
+            const auto& press = static_cast<const QKeyEvent&>(event);
+            const std::array keys{Qt::Key_Up, Qt::Key_Down, Qt::Key_PageUp, Qt::Key_PageDown};
+            steps = std::ranges::contains(keys, press.key()) && !press.modifiers().testFlag(Qt::AltModifier);
+        }
+        if (steps) {
+            event.ignore();
+        }
+        return steps;
+    }
+
+    void takeSuggestion() {
         QAbstractItemView& list = *m_box.completer()->popup();
         bool isNumber = false;
         m_box.currentText().toLongLong(&isNumber);
@@ -73,10 +103,8 @@ protected:
             m_box.setEditText(list.model()->index(0, 0).data().toString());
         }
         list.hide();
-        return false;
     }
 
-private:
     QComboBox& m_box;
     ListKind m_kind;
 };
@@ -86,7 +114,9 @@ private:
 void refineCompletion(QComboBox& box, ListKind kind) {
     QAbstractItemView* list = box.completer()->popup();
     passClicksThrough(*list);
-    list->installEventFilter(new SuggestionKeys(box, kind));
+    auto* keys = new SuggestionKeys(box, kind);
+    list->installEventFilter(keys);
+    box.installEventFilter(keys);
     // Queued, because the list opens after the text has changed.
     QObject::connect(
         box.lineEdit(), &QLineEdit::textEdited, list,

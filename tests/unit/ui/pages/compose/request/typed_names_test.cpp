@@ -193,6 +193,9 @@ protected:
             ASSERT_EQ(frame(), expected);
             ASSERT_THAT(cell(path).data().toString().toStdString(), ::testing::StartsWith(kTyped));
             ASSERT_EQ(QApplication::activePopupWidget(), nullptr);
+            if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+                ASSERT_FALSE(m_form->isEditing());
+            }
         }
     }
 
@@ -244,6 +247,20 @@ TEST_F(TypedNames, APartOfAnExistingNameIsSentHoweverItsFieldIsLeft) {
         expectTypedNameIsSent(apiKey, kLastVersionWithNames);
     }
     EXPECT_GE(m_suggestionCount, kMinSuggestionCount);
+}
+
+TEST_F(TypedNames, ArrowKeysAndTheWheelDoNotReplaceATypedName) {
+    for (const Qt::Key key : {Qt::Key_Down, Qt::Key_Up, Qt::Key_PageDown, Qt::Key_PageUp}) {
+        open(api_key::kOffsetCommit, 8);
+        type("new");
+        QWidget* editor = keyboard();
+        QWheelEvent wheel({}, {}, {}, {0, -QWheelEvent::DefaultDeltasPerStep}, {}, {}, Qt::NoScrollPhase, false);
+        QCoreApplication::sendEvent(editor, &wheel);
+        EXPECT_EQ(sent("groupId"), "new");
+        leave(key);
+        EXPECT_EQ(sent("groupId"), "new");
+        EXPECT_NE(focusedPath(), u"groupId");
+    }
 }
 
 TEST_F(TypedNames, EveryRowThatShowsANameIsEditable) {
