@@ -72,8 +72,10 @@ Result<void> confineLogin(Profile& profile, ClientConfig& config, const ClientCo
             MessageId::BadConfig,
             fmt::format("{} has an address that profile \"{}\" does not have, so the profile's login is not sent",
                         overrides.find("bootstrap.servers")->origin, profile.name.toStdString()),
-            "Give that address its own login. Use --resolve for a tunnel, and --target for another broker of the "
-            "cluster.");
+            fmt::format(
+                "The profile has {}. Give another address its own login, with -F or -X. Use --resolve for a tunnel, "
+                "and --target for another broker of the cluster.",
+                own));
     }
     config.removeLogin();
     profile.secrets.removeIf(isLoginSecret);
