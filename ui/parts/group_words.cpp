@@ -5,6 +5,7 @@
 #include "core/groups/timeline/connect_delay.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/groups/group_labels.h"
+#include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -55,7 +56,7 @@ RebalanceStory storyOf(const TimelineSnapshot& timeline, const Rebalance& rebala
 }
 
 QString memberText(const GroupLanes& lanes, MemberIndex member) {
-    return QString::fromStdString(ownerLabel(lanes, member));
+    return visibleText(QString::fromStdString(ownerLabel(lanes, member)));
 }
 
 QString membersText(const GroupLanes& lanes, const std::vector<MemberIndex>& members) {

@@ -1,5 +1,6 @@
 #include "ui/widgets/elided_label.h"
 
+#include "core/base/strings/control_characters.h"
 #include "ui/style/fonts.h"
 #include "ui/style/palette.h"
 
@@ -15,8 +16,8 @@ ElidedLabel::ElidedLabel(const QString& text, Rank rank, QWidget* parent) : QWid
 }
 
 void ElidedLabel::setText(const QString& text) {
-    m_text = text;
-    setAccessibleName(text);
+    m_text = QString::fromStdString(escapedControls(text.toStdString(), LineBreaks::Kept));
+    setAccessibleName(m_text);
     updateToolTip();
     updateGeometry();
     update();

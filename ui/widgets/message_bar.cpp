@@ -1,5 +1,6 @@
 #include "ui/widgets/message_bar.h"
 
+#include "core/base/strings/control_characters.h"
 #include "ui/style/metrics.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/behaviour/font_follower.h"
@@ -285,7 +286,7 @@ void MessageBar::clear() {
 }
 
 void MessageBar::setCause(const QString& cause) {
-    m_causeText = cause;
+    m_causeText = QString::fromStdString(escapedControls(cause.toStdString(), LineBreaks::Kept));
     showCause();
 }
 
@@ -296,7 +297,7 @@ void MessageBar::setKind(StatusKind kind) {
 }
 
 void MessageBar::setNextStep(const QString& nextStep) {
-    m_nextStep->setText(nextStep);
+    m_nextStep->setText(QString::fromStdString(escapedControls(nextStep.toStdString(), LineBreaks::Kept)));
     m_nextStep->setVisible(!nextStep.isEmpty());
     setAccessibleDescription(statusName(m_kind) + QStringLiteral(": ") + cause() + u' ' + nextStep);
 }

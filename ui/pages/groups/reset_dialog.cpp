@@ -31,7 +31,7 @@ namespace brokerscope {
 namespace {
 
 QString resetSentence(const std::string& text) {
-    const QString plain = QString::fromStdString(text);
+    const QString plain = visibleText(QString::fromStdString(text));
     return plain.left(1).toUpper() + plain.mid(1) + u'.';
 }
 
@@ -145,7 +145,7 @@ ResetDialog::ResetDialog(Workbench& workbench, const SchemaRegistry& registry, c
     });
     m_messages->hideCloseButton();
     auto* layout = new QVBoxLayout(this);
-    layout->addWidget(new ElidedLabel(tr("%1 on %2").arg(QString::fromStdString(m_reset.group), cluster),
+    layout->addWidget(new ElidedLabel(visibleText(tr("%1 on %2").arg(QString::fromStdString(m_reset.group), cluster)),
                                       ElidedLabel::Rank::Heading, this));
     layout->addLayout(makeTarget());
     m_view = m_changes->makeView("old-and-new-offsets", tr("Old and new offsets"), this);

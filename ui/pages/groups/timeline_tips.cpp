@@ -125,9 +125,9 @@ private:
                 QCoreApplication::translate("TimelineTips", "static %1").arg(QString::fromStdString(lane.instanceId)));
         }
         parts.removeAll(QString());
-        m_lines.append(parts.join(QStringLiteral(" · ")));
-        m_lines.append(
-            QCoreApplication::translate("TimelineTips", "member ID: %1").arg(QString::fromStdString(lane.memberId)));
+        m_lines.append(visibleText(parts.join(QStringLiteral(" · "))));
+        const QString id = visibleText(QString::fromStdString(lane.memberId));
+        m_lines.append(QCoreApplication::translate("TimelineTips", "member ID: %1").arg(id));
     }
 
     void writeMember(const MemberInterval& interval) {

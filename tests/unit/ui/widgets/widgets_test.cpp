@@ -56,6 +56,15 @@ bool hasPixel(QWidget& widget, const QColor& colour) {
     return false;
 }
 
+TEST(PeersText, CannotReverseAMessageOrALabel) {
+    const QString name = QChar(0x202e) + QStringLiteral("evil");
+    MessageBar bar;
+    bar.showMessage(StatusKind::Error, name, name);
+    EXPECT_EQ(bar.cause().toStdString(), R"(\u202eevil)");
+    EXPECT_EQ(bar.nextStep().toStdString(), R"(\u202eevil)");
+    EXPECT_EQ(ElidedLabel(name).text().toStdString(), R"(\u202eevil)");
+}
+
 TEST(MessageBar, HasRoomForAllItsLinesInANarrowPlace) {
     QWidget panel;
     auto* layout = new QVBoxLayout(&panel);
