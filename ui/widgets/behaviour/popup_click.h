@@ -15,7 +15,7 @@ void passClicksThrough(QWidget& popup);
 enum class ListKind : std::uint8_t { Open, Closed };
 // For an editable box whose completer has its final model. Besides passClicksThrough(), an exact match closes the list,
 // and Tab and Enter take the selected suggestion. Of a closed list they also take the only one, unless a number was
-// typed.
+// typed. The wheel goes to the parent, and so do the arrow keys of an open list while it shows no suggestions.
 void refineCompletion(QComboBox& box, ListKind kind);
 
 }  // namespace brokerscope
