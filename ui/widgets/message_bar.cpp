@@ -142,15 +142,17 @@ void MessageBar::setHeadline() {
     m_sentences->setAlignment(m_links, Qt::AlignLeft);
 }
 
+// Only what is shown is escaped: callers recognize their own message by cause().
 void MessageBar::showCause() {
-    QString shown = m_causeText;
+    const QString whole = QString::fromStdString(escapedControls(m_causeText.toStdString(), LineBreaks::Kept));
+    QString shown = whole;
     if (m_isHeadline) {
-        shown = wrappedToTwoLines(m_causeText.simplified(), m_cause->fontMetrics(), m_cause->width());
+        shown = wrappedToTwoLines(whole.simplified(), m_cause->fontMetrics(), m_cause->width());
         const int lines = static_cast<int>(shown.count(u'\n')) + 1;
         m_cause->setFixedHeight(std::max(controlHeight(), lines * m_cause->fontMetrics().lineSpacing()));
-        const bool isElided = shown.simplified() != m_causeText.simplified();
-        m_cause->setToolTip(isElided ? Qt::convertFromPlainText(m_causeText, Qt::WhiteSpaceNormal) : QString());
-        m_cause->setAccessibleName(m_causeText);
+        const bool isElided = shown.simplified() != whole.simplified();
+        m_cause->setToolTip(isElided ? Qt::convertFromPlainText(whole, Qt::WhiteSpaceNormal) : QString());
+        m_cause->setAccessibleName(whole);
     }
     m_cause->setText(shown);
 }
@@ -286,7 +288,7 @@ void MessageBar::clear() {
 }
 
 void MessageBar::setCause(const QString& cause) {
-    m_causeText = QString::fromStdString(escapedControls(cause.toStdString(), LineBreaks::Kept));
+    m_causeText = cause;
     showCause();
 }
 

@@ -21,6 +21,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QFontInfo>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScreen>
@@ -60,7 +61,9 @@ TEST(PeersText, CannotReverseAMessageOrALabel) {
     const QString name = QChar(0x202e) + QStringLiteral("evil");
     MessageBar bar;
     bar.showMessage(StatusKind::Error, name, name);
-    EXPECT_EQ(bar.cause().toStdString(), R"(\u202eevil)");
+    const auto showsEscapedName = [](const QLabel* label) { return label->text() == uR"(\u202eevil)"; };
+    EXPECT_EQ(std::ranges::count_if(bar.findChildren<QLabel*>(), showsEscapedName), 2);
+    EXPECT_EQ(bar.cause(), name);
     EXPECT_EQ(bar.nextStep().toStdString(), R"(\u202eevil)");
     EXPECT_EQ(ElidedLabel(name).text().toStdString(), R"(\u202eevil)");
 }
