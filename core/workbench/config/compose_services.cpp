@@ -3,7 +3,7 @@
 #include "core/security/config_text.h"
 #include "core/workbench/config/key_placement.h"
 #include "core/workbench/config/placeholders.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 #include "core/workbench/config/variable_entries.h"
 
 #include <QDir>
@@ -19,7 +19,7 @@ std::string fileIn(const std::string& folder, const QString& name) {
 
 // Compose adds one only to a file that it finds by itself.
 std::string overrideFileOf(const std::string& name, const std::string& folder) {
-    static const TextPattern s_defaultName(R"((?:^|[/\\])(?:docker-)?compose\.ya?ml$)");
+    static const RegexPattern s_defaultName(R"((?:^|[/\\])(?:docker-)?compose\.ya?ml$)");
     for (const char* candidate : {"compose.override.yml", "compose.override.yaml", "docker-compose.override.yml",
                                   "docker-compose.override.yaml"}) {
         if (std::string path = fileIn(folder, QLatin1String(candidate)); !path.empty() && s_defaultName.isIn(name)) {
@@ -32,7 +32,7 @@ std::string overrideFileOf(const std::string& name, const std::string& folder) {
 class ComposeProject {
 public:
     void add(const ConfigDocument& document, const std::string& file) {
-        static const TextPattern s_serviceKey(
+        static const RegexPattern s_serviceKey(
             R"(^services\.([^.]+)\.(?:environment(?:\.(.+)|(\[\d+\]))$|(env_file|extends)\b)?)");
         enum Group : std::uint8_t { Service = 1, Variable, ListIndex, Import };
         std::map<std::string, ConfigDocument> environments;
@@ -61,8 +61,8 @@ public:
     }
 
     std::vector<ConfigSection> clients(Placeholders placeholders) const {
-        static const TextPattern s_bootstrapName("BOOTSTRAP|BROKERS?$|bootstrap");
-        static const TextPattern s_firstHost(R"(^(?:\w+://)?([\w.-]*))");
+        static const RegexPattern s_bootstrapName("BOOTSTRAP|BROKERS?$|bootstrap");
+        static const RegexPattern s_firstHost(R"(^(?:\w+://)?([\w.-]*))");
         std::map<std::pair<std::string, std::string>, bool> isReachable;  // by service and variable
         for (const ConfigSection& section : m_sections) {
             for (const Property& entry : section.entries) {

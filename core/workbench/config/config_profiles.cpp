@@ -3,7 +3,7 @@
 #include "core/base/strings/text_conversion.h"
 #include "core/security/config_text.h"
 #include "core/workbench/config/placeholders.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 
 #include <fmt/ranges.h>
 #include <set>
@@ -83,8 +83,8 @@ bool hasUnfilledProfile(std::string_view profiles) {
 }
 
 PlacedEntries placedEntries(const FlatConfig& flat) {
-    static const TextPattern s_index(R"(\[\d+\]$)");
-    static const TextPattern s_variableName(R"(\A[A-Z0-9_]+\z)");
+    static const RegexPattern s_index(R"(\[\d+\]$)");
+    static const RegexPattern s_variableName(R"(\A[A-Z0-9_]+\z)");
     PlacedEntries placed;
     for (const ConfigSection& section : flat.sections) {
         if (!section.problem.empty()) {

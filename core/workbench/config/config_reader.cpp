@@ -10,7 +10,7 @@
 #include "core/workbench/config/key_placement.h"
 #include "core/workbench/config/placeholders.h"
 #include "core/workbench/config/profile_files.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 
 #include <QDir>
 
@@ -190,7 +190,7 @@ private:
 };
 
 void addLoginOfKafkaOpts(ClientConfig& config) {
-    static const TextPattern s_option(R"re(-Djava\.security\.auth\.login\.config==?(?:file:)?(?|"([^"]*)"|(\S+)))re");
+    static const RegexPattern s_option(R"re(-Djava\.security\.auth\.login\.config==?(?:file:)?(?|"([^"]*)"|(\S+)))re");
     const char* options = std::getenv("KAFKA_OPTS");
     const std::string path = s_option.captured(options != nullptr ? options : "");
     if (path.empty()) {
@@ -369,10 +369,10 @@ Result<ClientConfig> loadAnsweredConfig(const std::string& path, const ConfigAns
 
 bool isConfigText(std::string_view bytes) {
     // Clients log all their settings at the start, and segments and captures may hold some as records.
-    static const TextPattern s_logOrBinary(
+    static const RegexPattern s_logOrBinary(
         R"(Config values:|^.{0,80}\d\d:\d\d:\d\d.*\b(?:INFO|WARN|DEBUG)\b|[\x00-\x08])");
-    static const TextPattern s_hint("(?i)kafka|bootstrap|broker|sasl|security|LoginModule|secret");
-    static const TextPattern s_lineOfConfig(
+    static const RegexPattern s_hint("(?i)kafka|bootstrap|broker|sasl|security|LoginModule|secret");
+    static const RegexPattern s_lineOfConfig(
         R"(^[ \t]*(?:- |(?i:export |set |\$env:))?["']?[\w.%-]*(?i:bootstrap[._-]?servers|security[._]protocol|sasl[._](?:jaas[._]config|password))"
         R"(|advertised[._]listeners)["']?[ \t]*[=:])");
     if (bytes.size() > kMaxFlatConfigBytes) {

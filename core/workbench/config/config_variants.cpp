@@ -8,7 +8,7 @@
 #include "core/workbench/config/config_profiles.h"
 #include "core/workbench/config/key_placement.h"
 #include "core/workbench/config/placeholders.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 
 #include <QProcess>
 
@@ -23,7 +23,7 @@ constexpr const char* kSecurityProtocolKey = "security.protocol";
 
 // Spring's `jaas` block is the JVM's login, which sasl.jaas.config overrides.
 void joinJaasParts(std::map<std::string, FileProperty>& settings) {
-    static const TextPattern s_special(R"((["\\]))");
+    static const RegexPattern s_special(R"((["\\]))");
     FileProperty jaas{{std::string(kJaasKey), "", 0}};
     std::string module = "com.sun.security.auth.module.Krb5LoginModule";
     bool isEnabled = true;
@@ -103,14 +103,14 @@ void dropIncludedVariants(std::vector<ConfigVariant>& variants, bool areProfiles
 
 // A variable that the framework would prefer to the files, and that no placeholder brings in. Empty: there is none.
 std::string overridingVariable(const FlatConfig& flat) {
-    static const TextPattern s_spring(R"(\ASPRING_(?:APPLICATION_JSON|CONFIG_|PROFILES_(?:INCLUDE|DEFAULT|GROUP))"
-                                      R"(|(?:KAFKA|CLOUD_STREAM)_\w*(?:BOOTSTRAP|BROKERS|SECURITY|SASL|SSL|JAAS)))");
-    static const TextPattern s_quarkus(
+    static const RegexPattern s_spring(R"(\ASPRING_(?:APPLICATION_JSON|CONFIG_|PROFILES_(?:INCLUDE|DEFAULT|GROUP))"
+                                       R"(|(?:KAFKA|CLOUD_STREAM)_\w*(?:BOOTSTRAP|BROKERS|SECURITY|SASL|SSL|JAAS)))");
+    static const RegexPattern s_quarkus(
         R"(\A(?:QUARKUS_CONFIG_|(?:KAFKA|MP_MESSAGING_\w+)_(?:BOOTSTRAP_SERVERS|SECURITY_PROTOCOL|SASL_|SSL_)))");
     if (flat.framework == ConfigFramework::Unknown) {
         return {};
     }
-    const TextPattern& overriding = flat.framework == ConfigFramework::Quarkus ? s_quarkus : s_spring;
+    const RegexPattern& overriding = flat.framework == ConfigFramework::Quarkus ? s_quarkus : s_spring;
     std::set<std::string> names;
     for (const QString& name : QProcessEnvironment::systemEnvironment().keys()) {
         if (overriding.isIn(name.toStdString())) {
@@ -245,7 +245,7 @@ private:
 
     ConfigVariant variantOf(const Client& client) {
         // A URL has a slash before the drive letter, which a Windows path must not have.
-        static const TextPattern s_resourcePrefix("^(?:file:(?://)?(?:/(?=[A-Za-z]:))?|classpath:/?)");
+        static const RegexPattern s_resourcePrefix("^(?:file:(?://)?(?:/(?=[A-Za-z]:))?|classpath:/?)");
         ConfigVariant variant = m_common;
         variant.name = client.hasOwnPrefix && client.name.empty() ? "top-level" : client.name;
         std::map<std::string, bool> isOfMap;
@@ -434,7 +434,7 @@ ConfigVariants variantOfSavedAddress(ConfigVariants current, std::vector<ConfigV
 
 bool sharesAddress(const std::string& first, const std::string& second) {
     // Neither a listener's prefix nor the default port makes a difference.
-    static const TextPattern s_optionalParts(R"(\w+://|:9092\b)");
+    static const RegexPattern s_optionalParts(R"(\w+://|:9092\b)");
     const auto addressesOf = [](const std::string& list) {
         return splitList(s_optionalParts.replaced(asciiLowered(withEnvironmentValues(list)), ""), ", \t\r\n");
     };

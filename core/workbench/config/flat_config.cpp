@@ -7,7 +7,7 @@
 #include "core/value/json_edits/commented_json.h"
 #include "core/value/json_edits/text_place.h"
 #include "core/workbench/config/compose_services.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 #include "core/workbench/config/variable_entries.h"
 
 #include <fmt/ranges.h>
@@ -19,7 +19,7 @@ namespace {
 using ConfigDocuments = std::vector<ConfigDocument>;
 
 bool isApiKeyFile(std::string_view text) {
-    static const TextPattern s_keyFile(R"((?i)^API key:[\s\S]{1,200}^API secret:)");
+    static const RegexPattern s_keyFile(R"((?i)^API key:[\s\S]{1,200}^API secret:)");
     return s_keyFile.isIn(text);
 }
 
@@ -30,7 +30,7 @@ std::string valueIn(const ConfigDocument& document, std::string_view key) {
 
 // Spring separates the documents of a properties file by "#---".
 ConfigDocuments propertiesDocuments(std::string_view text) {
-    static const TextPattern s_separator(R"(^[#!]---[ \t]*$)");
+    static const RegexPattern s_separator(R"(^[#!]---[ \t]*$)");
     ConfigDocuments documents(1);
     for (const Property& property : parseProperties(s_separator.replaced(text, "---"), PropertySyntax::Java)) {
         if (property.key == "---") {
@@ -43,7 +43,7 @@ ConfigDocuments propertiesDocuments(std::string_view text) {
 }
 
 Result<ConfigDocuments> jaasDocuments(std::string_view text, const std::string& name) {
-    static const TextPattern s_client(
+    static const RegexPattern s_client(
         R"(^[ \t]*/\*[\s\S]*?\*/(*SKIP)(*F)|^[ \t]*KafkaClient\s*\{([\s\S]*?;[^;"]*?)\})");
     static const std::map<std::string_view, std::string> s_mechanisms{{"PlainLoginModule", "PLAIN"},
                                                                       {"OAuthBearerLoginModule", "OAUTHBEARER"},
@@ -91,7 +91,7 @@ private:
 
 Result<ConfigDocuments> documentsOf(std::string_view text, ConfigSyntax syntax, const std::string& name) {
     // Maven replaces @name@ before Spring reads the file; YAML reserves the character.
-    static const TextPattern s_mavenPlaceholder(R"((:[ \t]+)(@[\w.-]+@)[ \t]*$)");
+    static const RegexPattern s_mavenPlaceholder(R"((:[ \t]+)(@[\w.-]+@)[ \t]*$)");
     if (syntax == ConfigSyntax::Properties) {
         return propertiesDocuments(text);
     }
@@ -118,7 +118,7 @@ Result<ConfigDocuments> documentsOf(std::string_view text, ConfigSyntax syntax, 
 
 // What to do with a file that describes brokers. Empty: it describes none.
 std::string listenerAdvice(const ConfigDocument& document) {
-    static const TextPattern s_listeners(R"((?i)(?:advertised[._]listeners=|--advertise-kafka-addr[ =]+)(\S+))");
+    static const RegexPattern s_listeners(R"((?i)(?:advertised[._]listeners=|--advertise-kafka-addr[ =]+)(\S+))");
     std::vector<std::string> listeners;
     for (const Property& entry : document) {
         if (std::string found = s_listeners.captured(entry.key + '=' + entry.value); !found.empty()) {
@@ -154,9 +154,9 @@ ConfigFramework frameworkOfKey(const std::string& key) {
 
 // Quarkus writes a profile before each key, and lets it override the plain key wherever that stands.
 void addSections(const ConfigDocument& document, FlatConfig& flat) {
-    static const TextPattern s_springCondition(
+    static const RegexPattern s_springCondition(
         R"(^spring\.(?:profiles|config\.activate\.on-?[Pp]rofile)(?:\[\d+\])?$)");
-    static const TextPattern s_springPlatform(R"((?i)^spring\.config\.activate\.on-?cloud-?platform$)");
+    static const RegexPattern s_springPlatform(R"((?i)^spring\.config\.activate\.on-?cloud-?platform$)");
     ConfigSection section;
     std::string platform;  // is selected like a profile
     std::map<std::string, ConfigDocument> profiles;
@@ -187,20 +187,20 @@ void addSections(const ConfigDocument& document, FlatConfig& flat) {
 }  // namespace
 
 Result<std::string> plainConfigText(std::string_view bytes, const std::string& name) {
-    static const TextPattern s_lineEnd(R"(\r\n?)");
-    static const TextPattern s_fence(R"(^```\w*[ \t]*$)");
+    static const RegexPattern s_lineEnd(R"(\r\n?)");
+    static const RegexPattern s_fence(R"(^```\w*[ \t]*$)");
     return decodeConfigText(bytes, name).transform([](const std::string& text) {
         return s_fence.replaced(s_lineEnd.replaced(text, "\n"), "");
     });
 }
 
 ConfigSyntax configSyntaxOf(std::string_view text, const std::string& name) {
-    static const TextPattern s_firstLine(R"(^[ \t]*+(?![#!]|//|/?\*)(\S.*))");
-    static const TextPattern s_jaas(R"(^[ \t]*\w+\s*\{[^{}=]{0,400}LoginModule\s)");
-    static const TextPattern s_yamlStart(R"(^(?:---|[^=\s]+:(?:\s|$)))");
-    static const TextPattern s_onlyYaml(R"(^([ \t]*)[^#\s]+:[ \t]*(?:[#&].*)?\n(?:[ \t]*(?:#.*)?\n)*+\1(?:[ \t]|- ))"
-                                        R"(|^\S*servers:[ \t]+["'\[])");
-    static const TextPattern s_property(R"(^[ \t]*[\w.%-]*(?:kafka|bootstrap|security|sasl|ssl)\.[\w.-]+[ \t]*[=:])");
+    static const RegexPattern s_firstLine(R"(^[ \t]*+(?![#!]|//|/?\*)(\S.*))");
+    static const RegexPattern s_jaas(R"(^[ \t]*\w+\s*\{[^{}=]{0,400}LoginModule\s)");
+    static const RegexPattern s_yamlStart(R"(^(?:---|[^=\s]+:(?:\s|$)))");
+    static const RegexPattern s_onlyYaml(R"(^([ \t]*)[^#\s]+:[ \t]*(?:[#&].*)?\n(?:[ \t]*(?:#.*)?\n)*+\1(?:[ \t]|- ))"
+                                         R"(|^\S*servers:[ \t]+["'\[])");
+    static const RegexPattern s_property(R"(^[ \t]*[\w.%-]*(?:kafka|bootstrap|security|sasl|ssl)\.[\w.-]+[ \t]*[=:])");
     const std::string firstLine = s_firstLine.captured(text);
     if (firstLine.starts_with('{')) {
         return ConfigSyntax::Json;
@@ -247,7 +247,7 @@ Result<FlatConfig> flattenConfigAs(ConfigSyntax syntax, std::string_view text, c
 }
 
 bool isLoginFile(std::string_view text) {
-    static const TextPattern s_secret(R"(^[ \t-]*"?kind"?:[ \t]*"?Secret\b)");
+    static const RegexPattern s_secret(R"(^[ \t-]*"?kind"?:[ \t]*"?Secret\b)");
     return isApiKeyFile(text) || s_secret.isIn(text) || configSyntaxOf(text, {}) == ConfigSyntax::Jaas;
 }
 
@@ -268,7 +268,7 @@ Result<FlatConfig> flattenConfig(std::string_view text, const std::string& name,
     if (!documents) {
         return std::unexpected(documents.error());
     }
-    static const TextPattern s_composeKey(R"(^services\.[^.]+\.(?:image|build|environment)\b)");
+    static const RegexPattern s_composeKey(R"(^services\.[^.]+\.(?:image|build|environment)\b)");
     for (const ConfigDocument& document : *documents) {
         if (const auto accepted = refuseOtherForms(document, name); !accepted) {
             return std::unexpected(accepted.error());

@@ -5,7 +5,7 @@
 #include "core/security/config_keys.h"
 #include "core/security/unsupported_keys.h"
 #include "core/workbench/config/flat_config.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 
 #include <array>
 #include <map>
@@ -18,21 +18,21 @@ void placePrefix(const std::string& prefix, ConfigKeyPlacement& placement) {
     // In the order of precedence of Spring Boot's KafkaProperties, SmallRye's Kafka connector and Spring Cloud Stream's
     // binder. The first group is the client.
     static const std::array s_prefixes{
-        TextPattern(R"(^(?:spring\.)?kafka\.$)"),
-        TextPattern(R"(^(?:spring\.)?kafka\.properties\.$)"),
-        TextPattern(R"(^mp\.messaging\.connector\.smallrye\.kafka\.$)"),
-        TextPattern(R"(^mp\.messaging\.((?:incoming|outgoing)\..+)\.$)"),
-        TextPattern(R"(^(?:spring\.|quarkus\.)?kafka\.(consumer|producer|admin|streams)\.$)"),
-        TextPattern(R"(^(?:spring\.)?kafka\.(consumer|producer|admin|streams)\.properties\.$)"),
-        TextPattern(R"(^spring\.cloud\.stream\.kafka\.(?:(streams)\.)?binder\.(?:configuration\.)?$)"),
-        TextPattern(
+        RegexPattern(R"(^(?:spring\.)?kafka\.$)"),
+        RegexPattern(R"(^(?:spring\.)?kafka\.properties\.$)"),
+        RegexPattern(R"(^mp\.messaging\.connector\.smallrye\.kafka\.$)"),
+        RegexPattern(R"(^mp\.messaging\.((?:incoming|outgoing)\..+)\.$)"),
+        RegexPattern(R"(^(?:spring\.|quarkus\.)?kafka\.(consumer|producer|admin|streams)\.$)"),
+        RegexPattern(R"(^(?:spring\.)?kafka\.(consumer|producer|admin|streams)\.properties\.$)"),
+        RegexPattern(R"(^spring\.cloud\.stream\.kafka\.(?:(streams)\.)?binder\.(?:configuration\.)?$)"),
+        RegexPattern(
             R"(^spring\.cloud\.stream\.binders\.(.+)\.environment\.spring\.)"
             R"((?:kafka\.(?:properties\.)?|cloud\.stream\.kafka\.(?:streams\.)?binder\.(?:configuration\.)?)$)")};
     constexpr int kRankStep = 3;
     constexpr int kClientMapRank = 6 * kRankStep;
-    static const TextPattern s_typedPrefix(R"(^spring\.kafka\.(?:(?:consumer|producer|admin|streams)\.)?$)");
-    static const TextPattern s_propertiesMap(R"((?:^|\.)(?:properties|configuration|config|props)\.$|\.$)");
-    for (const TextPattern& pattern : s_prefixes) {
+    static const RegexPattern s_typedPrefix(R"(^spring\.kafka\.(?:(?:consumer|producer|admin|streams)\.)?$)");
+    static const RegexPattern s_propertiesMap(R"((?:^|\.)(?:properties|configuration|config|props)\.$|\.$)");
+    for (const RegexPattern& pattern : s_prefixes) {
         placement.rank += kRankStep;
         if (pattern.isIn(prefix)) {
             placement.client = pattern.captured(prefix);
@@ -54,13 +54,13 @@ void placePrefix(const std::string& prefix, ConfigKeyPlacement& placement) {
 
 // Kafka's key for the end of a dotted key; empty: none.
 std::string kafkaKeyOf(const std::string& prefix, const std::string& rest, const Property& entry) {
-    static const TextPattern s_ownPrefix(R"((?:kafka|binder)\.$)");
-    static const TextPattern s_bootstrapAlias(R"(^(?:brokers?|bootstrap(?:\.server)?|servers|url)$)");
-    static const TextPattern s_loginAlias(
+    static const RegexPattern s_ownPrefix(R"((?:kafka|binder)\.$)");
+    static const RegexPattern s_bootstrapAlias(R"(^(?:brokers?|bootstrap(?:\.server)?|servers|url)$)");
+    static const RegexPattern s_loginAlias(
         R"(^(?:sasl\.(?:plain\.)?)?(?:user(?:name)?|password|api\.key|api\.secret)$)");
-    static const TextPattern s_address(R"(\w:\d+$)");
-    static const TextPattern s_jaasPart(R"(^jaas\.(?:enabled|login\.module|control\.flag|options\..+)$)");
-    static const TextPattern s_jaasOption(R"((?i)options[._\[]+([^\]]+))");
+    static const RegexPattern s_address(R"(\w:\d+$)");
+    static const RegexPattern s_jaasPart(R"(^jaas\.(?:enabled|login\.module|control\.flag|options\..+)$)");
+    static const RegexPattern s_jaasOption(R"((?i)options[._\[]+([^\]]+))");
     if (const ConfigKey* known = findConfigKey(rest)) {
         return std::string(known->name);
     }
@@ -101,11 +101,11 @@ std::string kafkaKeyOf(const std::string& prefix, const std::string& rest, const
 }  // namespace
 
 std::string dottedKey(std::string_view key) {
-    static const TextPattern s_wordStart("([a-z0-9])([A-Z])(?=[a-z])");
-    static const TextPattern s_separators("[^a-z0-9]+");
-    static const TextPattern s_ends(R"(^\.|\.$)");
-    static const TextPattern s_store(R"((key|trust)\.store)");
-    static const TextPattern s_joinedWords(
+    static const RegexPattern s_wordStart("([a-z0-9])([A-Z])(?=[a-z])");
+    static const RegexPattern s_separators("[^a-z0-9]+");
+    static const RegexPattern s_ends(R"(^\.|\.$)");
+    static const RegexPattern s_store(R"((key|trust)\.store)");
+    static const RegexPattern s_joinedWords(
         R"((?|(bootstrap)(servers)|(client)(id)\b|(store|key)(location|password|type)|(security)(protocol)))");
     const std::string lower = asciiLowered(s_wordStart.replaced(key, R"(\1.\2)"));
     const std::string dotted = s_ends.replaced(s_separators.replaced(lower, "."), "");
@@ -113,17 +113,17 @@ std::string dottedKey(std::string_view key) {
 }
 
 ConfigKeyPlacement placeKey(const Property& entry) {
-    static const TextPattern s_securityPart(
+    static const RegexPattern s_securityPart(
         R"((?:^|\.)((?:(?:use|enable)\.)?(?:ssl|tls|sasl|security|jaas)(?:\..*)?)$)");
-    static const TextPattern s_kafkaSecurity(
+    static const RegexPattern s_kafkaSecurity(
         R"((?:^|\.)(?:security\.prot|sasl(?:\.|$))|kafka.*(?:ssl|tls|jaas)(?:\.|$)|kafka\.security|^mp\.messaging\..*\.tls\.)");
-    static const TextPattern s_otherService(R"((?:registry|rabbitmq|amqp|ldap|mail|zookeeper)\.)");
+    static const RegexPattern s_otherService(R"((?:registry|rabbitmq|amqp|ldap|mail|zookeeper)\.)");
     ConfigKeyPlacement placement;
     if (entry.key.size() > kMaxConfigKeyBytes) {
         return placement;
     }
     // The first describe a deployment. Spring Boot has the other only below `properties`, and else ignores it.
-    static const TextPattern s_ignored(
+    static const RegexPattern s_ignored(
         R"(^quarkus\.(?:kubernetes|openshift|knative)\.|^spring\.kafka\.(?!properties)(?:\w+\.)?ssl\.endpoint\.)");
     const std::string key = dottedKey(entry.key);
     if (s_ignored.isIn(key)) {

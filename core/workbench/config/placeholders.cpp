@@ -1,7 +1,7 @@
 #include "core/workbench/config/placeholders.h"
 
 #include "core/workbench/config/key_placement.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -29,7 +29,7 @@ std::size_t placeholderEnd(std::string_view text, std::size_t begin) {
 
 // The variable that provides a name: kafka.password may be set as KAFKA_PASSWORD. Empty: none does.
 std::string variableFor(const std::string& name, bool mayBeEmpty) {
-    static const TextPattern s_separator(R"(\W)");
+    static const RegexPattern s_separator(R"(\W)");
     const std::string upper = QString::fromStdString(s_separator.replaced(name, "_")).toUpper().toStdString();
     for (const std::string& variable : {name, upper}) {
         if (const char* value = std::getenv(variable.c_str()); value != nullptr && (mayBeEmpty || *value != '\0')) {
@@ -73,7 +73,7 @@ std::string Placeholders::expand(const std::string& value) {
 
 // Unless $NAME is defined or is a whole value, it is more likely a part of a password.
 std::string Placeholders::withBraces(const std::string& value) const {
-    static const TextPattern s_dollar(R"(\$\$|(?<![^"'])\$([A-Z_][A-Z0-9_]+)(?![^"'])|\$([A-Za-z_]\w*))");
+    static const RegexPattern s_dollar(R"(\$\$|(?<![^"'])\$([A-Z_][A-Z0-9_]+)(?![^"'])|\$([A-Za-z_]\w*))");
     if (!m_isShell) {
         return value;
     }
@@ -139,9 +139,10 @@ std::string Placeholders::replacement(const std::string& body, int depth) {
 }
 
 std::string unfilledPlaceholder(std::string_view value, const std::vector<std::string>& providers, bool isLiteral) {
-    static const TextPattern s_whole(R"(\A(\{\{[ \w.-]+\}\}|<[A-Za-z][A-Za-z _-]*>|\$\{[A-Z][A-Z0-9_]*\})(?::\d+)?\z)");
+    static const RegexPattern s_whole(
+        R"(\A(\{\{[ \w.-]+\}\}|<[A-Za-z][A-Za-z _-]*>|\$\{[A-Z][A-Z0-9_]*\})(?::\d+)?\z)");
     // The groups leave out what may be secret.
-    static const TextPattern s_anywhere(
+    static const RegexPattern s_anywhere(
         R"((?|(\{\{[ \w.-]+\}\})|\A(@[\w.-]+@)\z|\A(\{cipher\}|ENC\()|(\$\{([\w.-]+)\}?)))");
     if (std::string whole = s_whole.captured(value); !whole.empty() || isLiteral) {
         return whole;

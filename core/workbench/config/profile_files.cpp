@@ -2,7 +2,7 @@
 
 #include "core/security/config_text.h"
 #include "core/workbench/config/config_profiles.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 
 #include <QDir>
 
@@ -40,7 +40,7 @@ struct ProfileFile {
 };
 
 std::optional<ProfileFile> profileFileAt(const QString& path) {
-    static const TextPattern s_name(R"(\Aapplication(?:-([\w.-]+))?\.(yaml|yml|properties)\z)");
+    static const RegexPattern s_name(R"(\Aapplication(?:-([\w.-]+))?\.(yaml|yml|properties)\z)");
     static const QStringList s_extensions{QStringLiteral("yaml"), QStringLiteral("yml"), QStringLiteral("properties")};
     const QRegularExpressionMatch match = s_name.match(QFileInfo(path).fileName().toStdString());
     if (!match.hasMatch()) {
@@ -93,7 +93,7 @@ public:
 
     // Each import follows the document that names it, and overrides that.
     std::vector<ConfigSection> withImports(std::vector<ConfigSection> sections, const QStringList& importers) {
-        static const TextPattern s_importKey(R"(\Aspring\.config\.import(?:\[\d+\])?\z)");
+        static const RegexPattern s_importKey(R"(\Aspring\.config\.import(?:\[\d+\])?\z)");
         const auto isImport = [](const Property& entry) { return s_importKey.isIn(entry.key); };
         std::vector<ConfigSection> all;
         for (ConfigSection& section : sections) {
@@ -215,12 +215,12 @@ private:
     }
 
     std::vector<ConfigSection> imported(const std::string& location, const QStringList& importers) {
-        static const TextPattern s_localFile(
+        static const RegexPattern s_localFile(
             R"(\A(optional:)?(?:(file:)(?://(?=/))?(?:/(?=[A-Za-z]:))?|(classpath:)/?)?((?:[A-Za-z]:)?[^:*$@\[]+?))"
             R"((?:(\.(?:properties|ya?ml))|\[(\.(?:properties|ya?ml))\])\z)");
         enum Group : std::uint8_t { Optional = 1, FilePrefix, ClasspathPrefix, Stem, Extension, ExtensionHint };
         // What follows the kind of another source may have a login.
-        static const TextPattern s_shown(R"(\A(?:optional:)?((?:file:|classpath:)?[^:]{0,200}:?))");
+        static const RegexPattern s_shown(R"(\A(?:optional:)?((?:file:|classpath:)?[^:]{0,200}:?))");
         const auto unread = [&](std::string_view reason) {
             return std::vector{unreadSection(fmt::format("{} imports \"{}\", which {}", importers.back().toStdString(),
                                                          s_shown.captured(location), reason))};

@@ -2,7 +2,7 @@
 
 #include "core/base/strings/text_conversion.h"
 #include "core/security/config_text.h"
-#include "core/workbench/config/text_pattern.h"
+#include "core/workbench/config/regex_pattern.h"
 
 namespace brokerscope {
 namespace {
@@ -10,8 +10,8 @@ namespace {
 enum AssignmentPart : std::uint8_t { Prefix = 1, Name, DoubleQuoted, SingleQuoted, Unquoted };
 
 // Several may share a line. An unquoted value ends only before a name in capitals, since a JAAS entry has ";" and "=".
-const TextPattern& assignmentPattern() {
-    static const TextPattern s_assignment(
+const RegexPattern& assignmentPattern() {
+    static const RegexPattern s_assignment(
         R"re((?:^|\G[;&]*)[ \t]*(?:&&?[ \t]*)?((?:export|(?i:set)|-e?)[ \t]+"?|(?i:\$env:)|)(\w+)[ \t]*=[ \t]*)re"
         R"re((?:"((?:[^"\\`]|[\\`][\s\S])*+)"|'([^']*(?:''[^']*)*+)'|(.*?)(?=$|[ \t]+#|[ \t]+\\$)re"
         R"re(|(?:;|[ \t]*&&?)[ \t]*(?:export |(?i:set )"?|(?i:\$env:))?[A-Z][A-Z0-9_]+=|[ \t]+(?:-e )?[A-Z0-9]+_[A-Z0-9_]+=))|\n)re");
@@ -21,7 +21,7 @@ const TextPattern& assignmentPattern() {
 // In a script and after other assignments, a final ";" is a separator. A .env file keeps it, and a JAAS entry needs
 // one.
 bool endsWithSeparator(const QRegularExpressionMatch& match) {
-    static const TextPattern s_jaasEnd(R"((?i)\S\s+(?:required|requisite|sufficient|optional)\b(?!.*;;$))");
+    static const RegexPattern s_jaasEnd(R"((?i)\S\s+(?:required|requisite|sufficient|optional)\b(?!.*;;$))");
     const QString prefix = match.captured(Prefix);
     const bool isInList =
         match.capturedView().startsWith(u';') || prefix.startsWith(u"export") || prefix.startsWith(u'$');
@@ -30,15 +30,15 @@ bool endsWithSeparator(const QRegularExpressionMatch& match) {
 }
 
 std::string assignedValue(const QRegularExpressionMatch& match) {
-    static const TextPattern s_dollar(R"(\$)");
-    static const TextPattern s_shellEscapedDollar(R"(\\\\(*SKIP)(*F)|\\\$)");
-    static const TextPattern s_shellEscape(R"(\\(?:\n|(["\\`])))");
-    static const TextPattern s_powerShellEscapedDollar(R"(``(*SKIP)(*F)|`\$)");
-    static const TextPattern s_powerShellEscape(R"(`(["`]))");
-    static const TextPattern s_powerShellVariable(R"((?i)\$\$(*SKIP)(*F)|\$(?|\{env:(\w+)\}|env:(\w+)))");
-    static const TextPattern s_doubledQuote("''");
-    static const TextPattern s_cmdVariable(R"(%([A-Z_][A-Z0-9_]+)%)");
-    static const TextPattern s_doubledDollar(R"(\$\$)");
+    static const RegexPattern s_dollar(R"(\$)");
+    static const RegexPattern s_shellEscapedDollar(R"(\\\\(*SKIP)(*F)|\\\$)");
+    static const RegexPattern s_shellEscape(R"(\\(?:\n|(["\\`])))");
+    static const RegexPattern s_powerShellEscapedDollar(R"(``(*SKIP)(*F)|`\$)");
+    static const RegexPattern s_powerShellEscape(R"(`(["`]))");
+    static const RegexPattern s_powerShellVariable(R"((?i)\$\$(*SKIP)(*F)|\$(?|\{env:(\w+)\}|env:(\w+)))");
+    static const RegexPattern s_doubledQuote("''");
+    static const RegexPattern s_cmdVariable(R"(%([A-Z_][A-Z0-9_]+)%)");
+    static const RegexPattern s_doubledDollar(R"(\$\$)");
     const auto part = [&match](AssignmentPart group) { return match.captured(group).toStdString(); };
     const QString prefix = match.captured(Prefix).toLower();
     if (match.hasCaptured(SingleQuoted)) {
@@ -69,7 +69,7 @@ std::string assignedValue(const QRegularExpressionMatch& match) {
 }  // namespace
 
 bool hasKafkaVariable(std::string_view text) {
-    static const TextPattern s_name("KAFKA|BOOTSTRAP|SASL");
+    static const RegexPattern s_name("KAFKA|BOOTSTRAP|SASL");
     for (const QRegularExpressionMatch& match : assignmentPattern().matchAll(text)) {
         if (s_name.isIn(match.captured(Name).toStdString())) {
             return true;

@@ -8,9 +8,9 @@
 namespace brokerscope {
 
 // A regular expression for UTF-8 text, in which ^ and $ match at each line. Any thread.
-class TextPattern {
+class RegexPattern {
 public:
-    explicit TextPattern(const char* pattern)
+    explicit RegexPattern(const char* pattern)
         : m_expression(QString::fromUtf8(pattern), QRegularExpression::MultilineOption) {}
 
     QRegularExpressionMatch match(std::string_view text) const { return m_expression.match(QString::fromUtf8(text)); }
