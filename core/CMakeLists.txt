@@ -1,6 +1,6 @@
 # The parts, in the order in which they may include each other (docs/development/architecture.md).
 brokerscope_library(FOLDER core/base LINKS fmt::fmt Threads::Threads
-                    PRIVATE_LINKS brokerscope::archive ZLIB::ZLIB OpenSSL::Crypto brokerscope::utf8cpp)
+                    PRIVATE_LINKS brokerscope::archive ZLIB::ZLIB OpenSSL::Crypto brokerscope::utf8cpp brokerscope::utf8proc)
 brokerscope_system_sources(base/files/file_byte_source.cpp)
 brokerscope_library(FOLDER core/schema LINKS core_base nlohmann_json::nlohmann_json PRIVATE_LINKS brokerscope_embedded)
 brokerscope_library(FOLDER core/value LINKS core_schema)

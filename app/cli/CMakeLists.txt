@@ -1,8 +1,4 @@
 find_package(CLI11 REQUIRED)
-brokerscope_find(utf8proc utf8proc.h utf8proc utf8proc_static REQUIRED)
-if(BROKERSCOPE_utf8proc_LIBRARY MATCHES "\\.a$" AND NOT BROKERSCOPE_utf8proc_LIBRARY MATCHES "\\.dll\\.a$")
-  target_compile_definitions(brokerscope::utf8proc INTERFACE UTF8PROC_STATIC)
-endif()
 
 # Every command includes CLI11, which costs more to read than the command itself.
 add_library(brokerscope_cli_pch STATIC ${PROJECT_BINARY_DIR}/pch/anchor.cpp)

@@ -26,7 +26,7 @@ struct MessageColumns {
     }
     void noteBeyond(const ColumnSink& sink, std::vector<bool>& isBeyond) const {
         for (std::size_t i = 0; i < paths.size(); ++i) {
-            isBeyond[paths[i]] = sink.isBeyond(i);
+            isBeyond[paths[i]] = sink.isBeyond(i) || sink.hasFailed() || !sink.hasBody();
         }
     }
 };

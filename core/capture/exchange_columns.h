@@ -19,7 +19,8 @@ using TakeExchangeValue = std::function<void(std::size_t path, const LeafValue& 
 
 // Hands out the values at paths of an exchange's messages, those of one path in wire order. No tree is built, and each
 // message is walked over once at most. A path without a scope has no values; neither has an exchange whose API is not
-// known. Gives for each path whether it ends at a structure or an array, so that only a tree has what stands there.
+// known. Gives for each path whether only a tree has all that stands there: it ends at a structure or an array, leads
+// into bytes, or its message was not decoded whole.
 std::vector<bool> visitExchangeValues(const SchemaRegistry& registry, const Exchange& exchange,
                                       const SchemaChoice& choice, const Limits& limits,
                                       std::span<const FilterPath> paths, const TakeExchangeValue& take);

@@ -4,11 +4,13 @@
 #include "core/capture/identify/exchange_cause.h"
 #include "core/capture/wire_size.h"
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/document/path_values.h"
 #include "core/exchange/summary/message_entities.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
+#include "core/exchange/topic_names.h"
 #include "core/schema/definitions/api_keys.h"
 #include "core/schema/overlays/field_meaning.h"
-#include "core/value/filter/path_values.h"
+#include "core/value/filter/path_schema.h"
 
 #include <algorithm>
 #include <array>
@@ -50,7 +52,9 @@ void visitErrors(const CapturedExchange& captured, const SchemaRegistry& registr
             return;
         }
     }
-    if (exchange.response && exchange.errors.isEmpty()) {
+    if (const auto failure = failureOf(exchange); failure && exchange.response) {
+        visit({FilterValue::Unreadable{failure->text()}, {}});
+    } else if (exchange.response && exchange.errors.isEmpty()) {
         visitErrorCode(kNoError, registry, visit);
     }
 }
@@ -185,12 +189,25 @@ std::vector<std::string> requestedGroups(const Exchange& exchange, const NodeRef
     return integerField(body, "keyType", 0) == 0 ? keys : std::vector<std::string>();
 }
 
+// Of a message without a decoded body.
+bool apiMayHave(const SchemaRegistry& registry, const Exchange& exchange, const FilterPath& path) {
+    const ApiInfo* api = registry.api(exchange.apiKey.value_or(-1));
+    if (api == nullptr || path.scope == PathScope::Header) {
+        return true;
+    }
+    const auto message = registry.spec(api->name + (path.scope == PathScope::Request ? "Request" : "Response"));
+    return !message || findInSchema(messageSchema(registry, **message), path.steps).has_value();
+}
+
 }  // namespace
 
 FilterVocabulary exchangeVocabulary(const SchemaRegistry& registry) {
     FilterVocabulary vocabulary;
     for (const ColumnRow& row : kColumns) {
         vocabulary.columns.push_back({row.name, row.kind, row.about});
+    }
+    for (const char* name : {"topic", "group", "clientId"}) {
+        vocabulary.columns[*vocabulary.columnIndex(name)].hasNames = true;
     }
     vocabulary.columns[*vocabulary.columnIndex("client")].nameColumn = kClientId;
     std::ranges::move(recordColumns(), std::back_inserter(vocabulary.columns));
@@ -216,17 +233,15 @@ const ExchangeFields::Tree& ExchangeFields::response() const {
     return *m_response;
 }
 
-bool ExchangeFields::hasRecord(const RecordTest& passes) const {
+void ExchangeFields::visitRecords(const RecordTest& passes, const FieldVisitor& visit) const {
     RecordSearchResult found =
         searchRecords(m_registry, m_captured.exchange, m_schemas, m_limits, passes, m_cancel.value_or(CancelToken()));
-    if (!found.hit) {
-        m_search.gaps |= found.gaps;
-        return false;
+    if (!found.hit && !found.gap.empty()) {
+        visit({FilterValue::Unreadable{found.gap}, {}});
     }
-    if (!m_search.hit) {
-        m_search.hit = std::move(found.hit);
+    if (!m_hit) {
+        m_hit = std::move(found.hit);
     }
-    return true;
 }
 
 void ExchangeFields::visitColumn(std::size_t column, const FieldVisitor& visit) const {
@@ -252,6 +267,9 @@ void ExchangeFields::visitColumn(std::size_t column, const FieldVisitor& visit) 
     const Exchange& exchange = m_captured.exchange;
     if (!exchange.apiKey || exchange.request == nullptr) {
         return;
+    }
+    if (exchange.malformed && exchange.malformed->path.starts_with(kRequestPath)) {
+        take(FilterValue::Unreadable{exchange.malformed->text()});
     }
     if (std::string_view(row.name) == "group") {
         for (const std::string& group : requestedGroups(exchange, bodyOf(request()))) {
@@ -287,21 +305,36 @@ void ExchangeFields::visitColumn(std::size_t column, const FieldVisitor& visit) 
 }
 
 void ExchangeFields::visitPath(const FilterPath& path, const FieldVisitor& visit) const {
-    bool isEnough = false;
-    const std::vector<bool> isBeyond =
-        visitExchangeValues(m_registry, m_captured.exchange, m_schemas, m_limits, std::span(&path, 1),
-                            [&](std::size_t, const LeafValue& value, const WalkPath&) {
-                                isEnough = isEnough || visitLeaf(value, &m_registry, visit);
-                            });
-    if (!isBeyond.front() || isEnough) {
+    const Exchange& exchange = m_captured.exchange;
+    const bool isOfResponse = path.scope == PathScope::Response;
+    if (exchange.saslMechanism || !(isOfResponse ? hasResponse(exchange) : hasRequest(exchange))) {
         return;
     }
-    if (path.scope == PathScope::Header) {
-        const auto header = NodeRef::root(request()).find("header");
-        visitPathValues(header.value_or(NodeRef()), path, &m_registry, visit);
-    } else {
-        visitPathValues(bodyOf(path.scope == PathScope::Request ? request() : response()), path, &m_registry, visit);
+    if (!exchange.malformed && exchange.apiKey && !isRebuilt(exchange)) {
+        bool isEnough = false;
+        const std::vector<bool> needsTree =
+            visitExchangeValues(m_registry, exchange, m_schemas, m_limits, std::span(&path, 1),
+                                [&](std::size_t, const LeafValue& value, const WalkPath&) {
+                                    isEnough = isEnough || visitLeaf(value, &m_registry, visit);
+                                });
+        if (isEnough || !needsTree.front()) {
+            return;
+        }
     }
+    const NodeRef message = messageAt(path.scope);
+    const NestedOpener opener(m_registry, m_schemas, m_limits);
+    if (message.isValid()) {
+        visitPathValues(message, path.steps, {&opener, {isOfResponse ? bodyOf(request()) : NodeRef()}}, visit);
+    } else if (apiMayHave(m_registry, exchange, path)) {
+        visit({FilterValue::Unreadable{"the message could not be decoded"}, {}});
+    }
+}
+
+NodeRef ExchangeFields::messageAt(PathScope scope) const {
+    if (scope == PathScope::Header && request() != nullptr) {
+        return NodeRef::root(request()).find("header").value_or(NodeRef());
+    }
+    return bodyOf(scope == PathScope::Response ? response() : request());
 }
 
 }  // namespace brokerscope

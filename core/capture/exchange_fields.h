@@ -5,6 +5,7 @@
 #include "core/schema/schema_registry.h"
 #include "core/value/filter/field_source.h"
 #include "core/value/filter/filter_vocabulary.h"
+#include "core/value/node_ref.h"
 #include "core/value/value_tree.h"
 
 #include <memory>
@@ -31,24 +32,24 @@ public:
 
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override;
     void visitPath(const FilterPath& path, const FieldVisitor& visit) const override;
-    bool hasRecord(const RecordTest& passes) const override;
+    void visitRecords(const RecordTest& passes, const FieldVisitor& visit) const override;
 
     void setCancelToken(CancelToken cancel) { m_cancel = std::move(cancel); }
-    // Of all calls of hasRecord(): the first hit, and the gaps of those without one.
-    const RecordSearchResult& recordSearch() const { return m_search; }
+    const std::optional<RecordHit>& recordHit() const { return m_hit; }  // the first of visitRecords()
 
 private:
     using Tree = std::shared_ptr<const ValueTree>;
 
     const Tree& request() const;
     const Tree& response() const;
+    NodeRef messageAt(PathScope scope) const;  // invalid: it was not decoded
 
     const SchemaRegistry& m_registry;
     const CapturedExchange& m_captured;
     SchemaChoice m_schemas;
     Limits m_limits;
     std::optional<CancelToken> m_cancel;
-    mutable RecordSearchResult m_search;
+    mutable std::optional<RecordHit> m_hit;
     mutable std::optional<Tree> m_request;  // once asked for
     mutable std::optional<Tree> m_response;
 };

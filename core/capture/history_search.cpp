@@ -24,20 +24,20 @@ HistorySearch searchHistory(const ExchangeHistory& history, const SchemaRegistry
             search.isWhole = false;
             break;
         }
-        ++search.looked;
-        if (progress && search.looked % kToldEvery == 0) {
-            progress(search.looked);
+        if (const std::uint64_t looked = search.tally.searched() + 1; progress && looked % kToldEvery == 0) {
+            progress(looked);
         }
+        const RowPosition place{.number = -static_cast<std::int64_t>(summary->id), .numberName = {}};
         auto recorded = history.load(summary->id);
         if (!recorded) {
-            ++search.unreadable;
+            search.tally.addUnknown(1, place, recorded.error().text());
             continue;
         }
         useNamesIfNoneStored(recorded->exchange, names);
         const ConnectionId connection = recorded->exchange.connection;
         const CapturedExchange captured =
             capturedExchange(std::move(*recorded), connection, static_cast<std::uint64_t>(summary->id));
-        if (filter.matches(ExchangeFields(registry, captured, schemas, limits))) {
+        if (search.tally.test(filter, ExchangeFields(registry, captured, schemas, limits), place)) {
             search.found.push_back(summary->id);
         }
     }

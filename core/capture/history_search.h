@@ -2,7 +2,7 @@
 
 #include "core/base/cancel_token.h"
 #include "core/exchange/recording/exchange_history.h"
-#include "core/value/filter/filter.h"
+#include "core/value/filter/search_tally.h"
 
 #include <cstdint>
 #include <functional>
@@ -12,8 +12,7 @@ namespace brokerscope {
 
 struct HistorySearch {
     std::vector<HistoryId> found;  // in the order of the list
-    std::uint64_t looked = 0;      // exchanges that were looked at
-    std::uint64_t unreadable = 0;  // of them; they were removed meanwhile, or are damaged
+    SearchTally tally;             // an exchange that was removed meanwhile, or is damaged, is Unknown
     bool isWhole = true;           // false: it was cancelled
 };
 

@@ -1,6 +1,5 @@
 #include "core/capture/record_search.h"
 
-#include "core/base/strings/counted.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/document/record_sets.h"
 #include "core/exchange/document/secret_records.h"
@@ -12,8 +11,6 @@
 #include "core/schema/definitions/api_keys.h"
 
 #include <algorithm>
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 namespace brokerscope {
 namespace {
@@ -30,28 +27,22 @@ constexpr std::array kContentColumns{
     ContentColumn{"header", "a record's headers, as name:value", &RecordContent::visitHeaders},
     ContentColumn{"text", "a record's key, value and headers", &RecordContent::visitText}};
 
-constexpr std::array<std::string_view, kSearchGapCount> kSearchGapTexts{
-    "not stored", "malformed, cut or not decompressible", "over a limit", "masked as secret", "schema unknown"};
+constexpr std::string_view kRecordsNotStored = "its records are not stored";
 
 class CarriedRecordFields : public FieldSource {
 public:
-    CarriedRecordFields(const RecordView& record, PayloadDecoder& payloads, bool& lacksSchema)
-        : m_content(&record, &payloads), m_payloads(payloads), m_lacksSchema(lacksSchema) {}
+    CarriedRecordFields(const RecordView& record, PayloadDecoder& payloads) : m_content(&record, &payloads) {}
 
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override {
         (m_content.*kContentColumns.at(column).visit)(visit);
     }
-    // Text is found in the bytes of a payload without its schema too, but a field is not.
     void visitPath(const FilterPath& path, const FieldVisitor& visit) const override {
         m_content.visitPath(path, visit);
-        m_lacksSchema = m_lacksSchema || m_payloads.lackedSchema();
     }
     bool mayPass(const FilterTest& test) const override { return m_content.mayPass(test); }
 
 private:
     RecordContent m_content;
-    PayloadDecoder& m_payloads;
-    bool& m_lacksSchema;
 };
 
 class RecordSetSearcher {
@@ -76,20 +67,22 @@ public:
         for (const NodeDiagnostic& one : message->diagnostics) {
             noteError(one.diagnostic);
         }
-        if (m_lacksSchema) {
-            note(SearchGap::NoSchema);
-        }
         return m_result;
     }
 
 private:
-    void note(SearchGap gap) { m_result.gaps.set(static_cast<std::size_t>(gap)); }
+    void note(std::string_view reason) {
+        if (m_result.gap.empty()) {
+            m_result.gap = reason;
+        }
+    }
 
     void noteError(const Diagnostic& diagnostic) {
+        // After a limit, the other diagnostics only say that records are missing.
         if (diagnostic.id == MessageId::LimitExceeded) {
-            note(SearchGap::OverLimit);
+            m_result.gap = diagnostic.text();
         } else if (diagnostic.severity == Severity::Error) {
-            note(SearchGap::Unreadable);
+            note(diagnostic.text());
         }
     }
 
@@ -103,9 +96,9 @@ private:
                 return;
             }
             if (maskedBatchNote(entry.bytes, 0)) {
-                note(SearchGap::NotStored);
+                note(kRecordsNotStored);
             } else if (std::ranges::binary_search(secrets, entry.position, {}, &BatchEntry::position)) {
-                note(SearchGap::Secret);
+                note(kMaskedAsSecret);
             } else if (const auto record = searchEntry(entry)) {
                 m_result.hit = RecordHit{m_isResponse, set.path(), number, *record};
                 return;
@@ -119,24 +112,15 @@ private:
             return std::nullopt;
         }
         for (std::uint32_t number = 0; isOpen && !m_cancel.isCancelled() && m_reader.next(); ++number) {
-            if (m_passes(CarriedRecordFields(m_reader.record(), m_payloads, m_lacksSchema))) {
+            if (m_passes(CarriedRecordFields(m_reader.record(), m_payloads))) {
                 return number;
             }
-            if (isConnectSecret(m_reader.record())) {
-                note(SearchGap::Secret);
-            }
         }
-        const std::vector<Diagnostic> diagnostics = m_reader.takeRemarks();
-        // The other diagnostics then only say that records are missing.
-        if (std::ranges::count(diagnostics, MessageId::LimitExceeded, &Diagnostic::id) > 0) {
-            note(SearchGap::OverLimit);
-            return std::nullopt;
-        }
-        for (const Diagnostic& diagnostic : diagnostics) {
+        for (const Diagnostic& diagnostic : m_reader.takeRemarks()) {
             noteError(diagnostic);
         }
-        if (!isOpen && m_result.gaps.none()) {
-            note(SearchGap::Unreadable);
+        if (!isOpen) {
+            note("a batch cannot be read");
         }
         return std::nullopt;
     }
@@ -149,7 +133,6 @@ private:
     RecordReader m_reader;
     PayloadDecoder m_payloads;
     bool m_isResponse = false;
-    bool m_lacksSchema = false;
     RecordSearchResult m_result;
 };
 
@@ -179,35 +162,9 @@ RecordSearchResult searchRecords(const SchemaRegistry& registry, const Exchange&
     }
     const auto logged = rebuiltOrigin(exchange);
     if (logged && (logged->lacksRecords || message == nullptr)) {
-        result.gaps.set(static_cast<std::size_t>(SearchGap::NotStored));
+        result.gap = kRecordsNotStored;
     }
     return result;
-}
-
-void UnsearchedExchanges::add(const SearchGaps& gaps) {
-    if (gaps.none()) {
-        return;
-    }
-    ++m_total;
-    for (std::size_t i = 0; i < kSearchGapCount; ++i) {
-        m_counts.at(i) += gaps.test(i) ? 1 : 0;
-    }
-}
-
-std::string UnsearchedExchanges::text() const {
-    const std::uint64_t total = m_total;
-    if (total == 0) {
-        return {};
-    }
-    std::vector<std::string> reasons;
-    for (std::size_t i = 0; i < kSearchGapCount; ++i) {
-        if (const std::uint64_t count = m_counts.at(i); count == total) {
-            reasons.emplace_back(kSearchGapTexts.at(i));
-        } else if (count > 0) {
-            reasons.push_back(fmt::format("{} ({})", kSearchGapTexts.at(i), count));
-        }
-    }
-    return fmt::format("records were not searched in {}: {}", counted(total, "exchange"), fmt::join(reasons, "; "));
 }
 
 }  // namespace brokerscope

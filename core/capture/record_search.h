@@ -5,16 +5,7 @@
 #include "core/value/filter/field_source.h"
 #include "core/value/filter/filter_vocabulary.h"
 
-#include <array>
-#include <atomic>
-#include <bitset>
-
 namespace brokerscope {
-
-// Why records of an exchange were not searched.
-enum class SearchGap : std::uint8_t { NotStored, Unreadable, OverLimit, Secret, NoSchema };
-inline constexpr std::size_t kSearchGapCount = 5;
-using SearchGaps = std::bitset<kSearchGapCount>;
 
 struct RecordHit {
     bool isInResponse = false;
@@ -25,7 +16,7 @@ struct RecordHit {
 
 struct RecordSearchResult {
     std::optional<RecordHit> hit;  // the first
-    SearchGaps gaps;               // before the hit
+    std::string gap;               // the first reason why records were not searched; empty: all were
 };
 
 // The columns key, value, header and text, which the records of searchRecords() have.
@@ -36,17 +27,5 @@ std::vector<FilterColumn> recordColumns();
 RecordSearchResult searchRecords(const SchemaRegistry& registry, const Exchange& exchange, const SchemaChoice& schemas,
                                  const Limits& limits, const FieldSource::RecordTest& passes,
                                  const CancelToken& cancel = {});
-
-// Counts the exchanges whose records a filter could not search completely. Thread safe.
-class UnsearchedExchanges {
-public:
-    void add(const SearchGaps& gaps);
-    // "records were not searched in 2 exchanges: not stored (1), over a limit (1)"; empty: all were.
-    std::string text() const;
-
-private:
-    std::atomic<std::uint64_t> m_total = 0;
-    std::array<std::atomic<std::uint64_t>, kSearchGapCount> m_counts = {};
-};
 
 }  // namespace brokerscope

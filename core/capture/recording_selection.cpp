@@ -33,7 +33,6 @@ Result<RecordingSelection> RecordingSelection::each(const SchemaRegistry& regist
 }
 
 void RecordingSelection::readAll(const Take& take) {
-    UnsearchedExchanges unsearched;
     for (bool isOver = false; !isOver;) {
         isOver = m_options.cancel.isCancelled() || !m_source.readMore();
         if (isOver) {
@@ -45,7 +44,7 @@ void RecordingSelection::readAll(const Take& take) {
             if (captured.exchange.topicNames != nullptr) {
                 m_topicNames[m_source.places()[i].entry.run] = captured.exchange.topicNames;
             }
-            if (!passes(captured, unsearched)) {
+            if (!passes(captured)) {
                 continue;
             }
             RecordedPlace place = m_source.places()[i];
@@ -62,8 +61,8 @@ void RecordingSelection::readAll(const Take& take) {
             m_diagnostics.push_back(std::move(diagnostic));
         }
     }
-    if (std::string text = unsearched.text(); !text.empty()) {
-        m_diagnostics.push_back({{Severity::Note, MessageId::Other, {std::move(text)}, {}, {}}});
+    if (m_search.unknown() > 0) {
+        m_diagnostics.push_back({{Severity::Error, MessageId::Other, {m_search.unknownText("exchange")}, {}, {}}});
     }
 }
 
@@ -72,14 +71,12 @@ std::shared_ptr<const TopicNames> RecordingSelection::topicNames(std::uint32_t r
     return found != m_topicNames.end() ? found->second : nullptr;
 }
 
-bool RecordingSelection::passes(const CapturedExchange& captured, UnsearchedExchanges& unsearched) const {
+bool RecordingSelection::passes(const CapturedExchange& captured) {
     if (captured.exchange.internal && !m_options.withInternal) {
         return false;
     }
     const ExchangeFields fields(*m_registry, captured, m_options.capture.schemas, m_options.capture.messageLimits);
-    const bool isMatch = m_options.filter.matches(fields);
-    unsearched.add(fields.recordSearch().gaps);
-    return isMatch;
+    return m_search.test(m_options.filter, fields, RowPosition::ofFrame(captured.packet()));
 }
 
 void RecordingSelection::mask(Exchange& exchange, RecordedPlace& place) const {

@@ -3,7 +3,7 @@
 #include "core/base/cancel_token.h"
 #include "core/capture/exchange_fields.h"
 #include "core/capture/recorded_exchanges.h"
-#include "core/value/filter/filter.h"
+#include "core/value/filter/search_tally.h"
 
 #include <cstdint>
 #include <functional>
@@ -12,8 +12,6 @@
 #include <vector>
 
 namespace brokerscope {
-
-class UnsearchedExchanges;
 
 // An exchange of a recording, without its bytes. Times are ns since 1970; -1: not known.
 struct SelectedExchange {
@@ -63,7 +61,7 @@ private:
     static Result<RecordingSelection> open(const SchemaRegistry& registry, std::shared_ptr<const ByteSource> file,
                                            Options options);
     void readAll(const Take& take);
-    bool passes(const CapturedExchange& captured, UnsearchedExchanges& unsearched) const;
+    bool passes(const CapturedExchange& captured);
     void mask(Exchange& exchange, RecordedPlace& place) const;
 
     const SchemaRegistry* m_registry;
@@ -71,6 +69,7 @@ private:
     Options m_options;
     std::vector<SelectedExchange> m_exchanges;
     std::vector<CaptureDiagnostic> m_diagnostics;
+    SearchTally m_search;
     std::map<std::uint32_t, std::shared_ptr<const TopicNames>> m_topicNames;  // by run
 };
 

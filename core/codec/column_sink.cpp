@@ -1,5 +1,7 @@
 #include "core/codec/column_sink.h"
 
+#include "core/value/filter/path_schema.h"
+
 #include <utility>
 
 namespace brokerscope {
@@ -13,21 +15,20 @@ void ColumnSink::beginMessage(const std::shared_ptr<const MessageLayout>& layout
     m_hasBody = m_hasBody || !isHeader;
 }
 
-// Whether the candidate's next step is the field, or the element, that comes now.
-bool ColumnSink::isNext(const Candidate& candidate, const FieldLayout* field) const {
-    const std::span<const PathStep> steps = m_columns[candidate.column].steps;
-    if (candidate.next == steps.size()) {
-        return false;
+// What is left of the candidate's path within the field, or the element, that comes now.
+std::optional<PathSteps> ColumnSink::stepsWithin(const Candidate& candidate, const FieldLayout* field) const {
+    if (isElement()) {
+        return stepsInElement(candidate.steps, m_levels.back().element);
     }
-    const PathStep& step = steps[candidate.next];
-    return isElement() ? step.accepts(m_levels.back().element) : !step.isElement && step.name == field->spec->jsonName;
+    return stepsInField(candidate.steps, field->spec->jsonName);
 }
 
 void ColumnSink::openMessage() {
     m_levels.push_back({0, false, false, -1});
     for (std::size_t column = 0; column < m_columns.size(); ++column) {
         if (m_columns[column].isOfHeader == m_isHeader) {
-            m_candidates.push_back({column, 0});
+            m_isBeyond[column] = std::ranges::any_of(m_columns[column].steps, isOfJsonOnly);
+            m_candidates.push_back({column, m_columns[column].steps});
         }
     }
 }
@@ -36,13 +37,11 @@ void ColumnSink::open(const FieldLayout* field, bool isArray) {
     const std::size_t first = m_candidates.size();
     for (std::size_t i = m_levels.back().first; i < first; ++i) {
         const Candidate candidate = m_candidates[i];
-        if (!isNext(candidate, field)) {
-            continue;
-        }
-        if (isLast(candidate)) {
+        const auto rest = stepsWithin(candidate, field);
+        if (rest && rest->empty()) {
             m_isBeyond[candidate.column] = true;
-        } else {
-            m_candidates.push_back({candidate.column, candidate.next + 1});
+        } else if (rest) {
+            m_candidates.push_back({candidate.column, *rest});
         }
     }
     if (m_candidates.size() == first) {
@@ -111,8 +110,11 @@ void ColumnSink::hand(const LeafValue& value) {
     }
     for (std::size_t i = m_levels.back().first; i < m_candidates.size(); ++i) {
         const Candidate& candidate = m_candidates[i];
-        if (isLast(candidate) && isNext(candidate, value.field)) {
+        const auto rest = stepsWithin(candidate, value.field);
+        if (rest && rest->empty()) {
             m_take(candidate.column, value, m_path);
+        } else if (rest && value.kind == NodeKind::Bytes) {
+            m_isBeyond[candidate.column] = true;
         }
     }
     if (isNamed) {
@@ -141,6 +143,7 @@ void ColumnSink::release() {
 }
 
 void ColumnSink::diagnose(const Diagnostic& diagnostic, bool onLast) {
+    m_hasFailed = m_hasFailed || diagnostic.severity == Severity::Error;
     if (onLast && diagnostic.severity == Severity::Error) {
         m_held.reset();
     }

@@ -29,10 +29,11 @@ public:
 
     ColumnSink(ByteView bytes, std::vector<ColumnPath> columns, Take take);
 
-    // A path ends at a structure or at an array: what stands there is no column, and was not handed out.
+    // A path ends at a structure or an array, or leads into bytes: what stands there was not handed out.
     bool isBeyond(std::size_t column) const { return m_isBeyond[column]; }
     // A body began, not only a header.
     bool hasBody() const { return m_hasBody; }
+    bool hasFailed() const { return m_hasFailed; }
 
     void beginMessage(const std::shared_ptr<const MessageLayout>& layout, bool isHeader);
     void beginStruct(const FieldLayout* field, std::uint32_t offset, std::uint8_t prefixSize);
@@ -52,10 +53,10 @@ public:
     void diagnose(const Diagnostic& diagnostic, bool onLast);
 
 private:
-    // A column that the steps so far are of, and its step that comes next.
+    // A column that the steps so far are of, and its steps that are left.
     struct Candidate {
         std::size_t column;
-        std::size_t next;
+        PathSteps steps;
     };
     // A structure or array that some column goes through.
     struct Level {
@@ -66,10 +67,7 @@ private:
     };
 
     bool isElement() const { return !m_levels.empty() && m_levels.back().isArray; }
-    bool isNext(const Candidate& candidate, const FieldLayout* field) const;
-    bool isLast(const Candidate& candidate) const {
-        return candidate.next + 1 == m_columns[candidate.column].steps.size();
-    }
+    std::optional<PathSteps> stepsWithin(const Candidate& candidate, const FieldLayout* field) const;
     void open(const FieldLayout* field, bool isArray);
     void openMessage();
     void leaf(const LeafValue& value);
@@ -90,6 +88,7 @@ private:
     int m_version = 0;
     bool m_isHeader = false;
     bool m_hasBody = false;
+    bool m_hasFailed = false;
 };
 
 }  // namespace brokerscope

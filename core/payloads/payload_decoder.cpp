@@ -9,6 +9,7 @@
 #include "core/payloads/formats/json_walker.h"
 #include "core/payloads/formats/protobuf_json.h"
 #include "core/payloads/message_selection.h"
+#include "core/payloads/payload_paths.h"
 #include "core/payloads/schema_store.h"
 #include "core/schema/own_formats.h"
 #include "core/value/json_reader_document.h"
@@ -16,6 +17,7 @@
 #include "core/value/json_writer.h"
 
 #include <fmt/format.h>
+#include <ranges>
 
 namespace brokerscope {
 
@@ -40,8 +42,8 @@ void resetPayload(Payload& payload, ByteView bytes, PayloadFraming framing) {
 }
 
 bool startsLikeJson(ByteView bytes) {
-    const std::size_t first = asText(bytes).find_first_not_of(" \t\r\n");
-    return first != std::string_view::npos && (bytes[first] == '{' || bytes[first] == '[');
+    const std::string_view text = trimmedJson(asText(bytes));
+    return text.starts_with('{') || text.starts_with('[');
 }
 
 // As Kafka's own serializers write them; a UUID is their text, or 16 bytes.
@@ -109,12 +111,19 @@ bool needsMissingSchema(const Payload& payload, std::span<const PathStep> steps)
         payload.diagnostics.back().code() == "PAYLOAD_INVALID") {
         return false;
     }
-    // Without any registry, bytes that only look framed are searched as they are.
+    // Without any registry, a number that only looks framed is searched as it is.
     if (steps.empty()) {
-        return payload.diagnostics.back().severity != Severity::Note;
+        return payload.diagnostics.back().severity != Severity::Note ||
+               payload.walk.bytes.size() != sizeof(std::int64_t);
     }
     return payload.format != PayloadFormat::Protobuf ||
            steps.front().name.find_first_not_of("0123456789") != std::string::npos;
+}
+
+// "[INFO] started" is text, although it begins like an array.
+bool isMeantAsJson(ByteView bytes) {
+    const std::string_view text = trimmedJson(asText(bytes));
+    return text.starts_with('{') || (text.starts_with('[') && trimmedJson(text.substr(1)).find_first_of("{[\"") == 0);
 }
 
 void addLookupFailure(Payload& payload, Severity severity, const Error& error) {
@@ -130,8 +139,7 @@ bool mayHoldPayload(const PayloadSettings& settings, std::string_view topic, con
                     RecordSide side) {
     return settings.choices(topic)[static_cast<std::size_t>(side)].format != PayloadFormat::Auto ||
            framingOf(record, side).kind != PayloadFraming::Kind::None ||
-           !mirrorMakerDefinition(topic, record, side).empty() ||
-           startsLikeJson((side == RecordSide::Key ? record.key : record.value).bytes);
+           !mirrorMakerDefinition(topic, record, side).empty() || startsLikeJson(contentOf(record, side).bytes);
 }
 
 PayloadDecoder::PayloadDecoder(std::shared_ptr<const PayloadSettings> settings, std::string topic, const Limits& limits,
@@ -203,7 +211,7 @@ bool PayloadDecoder::read(Payload& payload, PayloadFormat format, const std::str
     } else if (format == PayloadFormat::Protobuf) {
         walkFramedProtobuf(payload, chosen, m_limits);
     } else if (format == PayloadFormat::Json) {
-        walkJson(walk);
+        walkJson(walk, JsonDialect::OfRecords);
     } else {
         walkPrimitive(walk, format);
     }
@@ -269,7 +277,7 @@ bool PayloadDecoder::decodeFramed(RecordSide side, Payload& payload) {
 
 bool PayloadDecoder::decodeChosen(const RecordView& record, RecordSide side, Payload& payload) {
     const PayloadChoice& choice = m_choices[static_cast<std::size_t>(side)];
-    const ByteView bytes = (side == RecordSide::Key ? record.key : record.value).bytes;
+    const ByteView bytes = contentOf(record, side).bytes;
     const Lookup schema = choice.format == PayloadFormat::Unknown ? schemaOf(choice.schema, side, true) : Lookup();
     if (!schema) {
         resetPayload(payload, bytes, {});
@@ -295,7 +303,7 @@ bool PayloadDecoder::decodeChosen(const RecordView& record, RecordSide side, Pay
 }
 
 bool PayloadDecoder::decode(const RecordView& record, RecordSide side, Payload& payload, bool detectsJson) {
-    const NullableBytes& content = side == RecordSide::Key ? record.key : record.value;
+    const NullableBytes& content = contentOf(record, side);
     if (content.isNull || content.isMissing || record.large != nullptr) {
         return false;
     }
@@ -320,42 +328,122 @@ bool PayloadDecoder::decode(const RecordView& record, RecordSide side, Payload& 
     return !payload.isGuess || asText(content.bytes).starts_with("{\"");
 }
 
-bool PayloadDecoder::visitPath(const RecordView& record, RecordSide side, std::span<const PathStep> steps,
-                               const std::function<bool(std::string_view)>& visit) {
+// Into m_payload. False: it is null, or plain bytes.
+bool PayloadDecoder::decodeForPath(const RecordView& record, RecordSide side, PathSteps steps) {
     m_isSourceDown = false;
     m_skipsJson = !steps.empty();
     const bool isDecoded = decode(record, side, m_payload, !steps.empty());
     m_skipsJson = false;
-    if (isDecoded ? needsMissingSchema(m_payload, steps) : m_isSourceDown && !steps.empty()) {
-        m_lackedSchema = true;
-    }
     m_hadDiagnostics = m_hadDiagnostics || (isDecoded && !m_payload.diagnostics.empty());
-    if (!isDecoded || (m_payload.json.empty() && m_payload.walk.nodes.empty())) {
+    return isDecoded;
+}
+
+// Paths are those of the JSON, which for some formats is not the order of the wire.
+const PayloadWalk& PayloadDecoder::walkOfJson() {
+    if (m_payload.format == PayloadFormat::Protobuf) {
+        m_payload.json.clear();
+        appendProtobufJson(m_payload.json, m_payload.walk, 0, m_payload.error() == nullptr);
+    } else if (m_payload.layout == nullptr && !m_payload.framing.isAvroJson) {
+        return m_payload.walk;
+    }
+    m_json.start(asBytes(m_payload.json), 0, m_limits);
+    walkJson(m_json);
+    m_json.finish();
+    return m_json;
+}
+
+bool PayloadDecoder::visitPath(const RecordView& record, RecordSide side, PathSteps steps,
+                               const std::function<bool(std::string_view)>& visit) {
+    if (!decodeForPath(record, side, steps) || (m_payload.json.empty() && m_payload.walk.nodes.empty())) {
         return false;
     }
     if (steps.empty()) {
         visit(m_payload.json);
         return true;
     }
-    // Paths are those of the JSON, which for these formats is not the order of the wire.
-    const bool isWalkedAgain =
-        m_payload.format == PayloadFormat::Protobuf || m_payload.layout != nullptr || m_payload.framing.isAvroJson;
-    if (isWalkedAgain) {
-        if (m_payload.format == PayloadFormat::Protobuf) {
-            m_payload.json.clear();
-            appendProtobufJson(m_payload.json, m_payload.walk, 0, m_payload.error() == nullptr);
+    const auto visitJson = [&visit](this const auto& self, const PayloadPathNode& node) -> bool {
+        if (!node.isArray()) {
+            return visit(node.json());
         }
-        m_json.start(asBytes(m_payload.json), 0, m_limits);
-        walkJson(m_json);
-        m_json.finish();
-    }
-    const PayloadWalk& walk = isWalkedAgain ? m_json : m_payload.walk;
-    visitPayloadPath(walk, 0, steps, [&](std::uint32_t node) {
-        std::string json;
-        walk.appendJson(json, node);
-        return visit(json);
-    });
+        return node.anyChild([&self](std::string_view /*name*/, const PayloadPathNode& child) { return self(child); });
+    };
+    visitPathBelow(PayloadPathNode(walkOfJson()), steps, visitJson);
     return true;
+}
+
+// Of m_payload; empty: the steps can be evaluated in it.
+std::string PayloadDecoder::unreadableReason(PathSteps steps) const {
+    if (const Diagnostic* error = m_payload.error()) {
+        return error->text();
+    }
+    if (needsMissingSchema(m_payload, steps)) {
+        return m_payload.diagnostics.back().text();
+    }
+    return {};
+}
+
+bool PayloadDecoder::visitWhole(const RecordView& record, RecordSide side, const FieldVisitor& visit) {
+    const ByteView bytes = contentOf(record, side).bytes;
+    if (!decodeForPath(record, side, {})) {
+        return visit({asText(bytes), {}});
+    }
+    const std::string_view json = m_payload.json;
+    if (const std::string reason = unreadableReason({}); !reason.empty()) {
+        // What is there can prove that it has a word, and nothing else.
+        return visit({FilterValue::Unreadable{reason}, {}}) || visit({.value = json, .label = {}, .isInside = true}) ||
+               visit({.value = asText(bytes), .label = {}, .isInside = true});
+    }
+    if (json.empty()) {
+        return visit({asText(bytes), {}});
+    }
+    if (json.starts_with('{') || json.starts_with('[')) {
+        return visit({json, {}});
+    }
+    return visitJsonScalar(json, visit);
+}
+
+bool PayloadDecoder::visitValues(const RecordView& record, const FilterPath& path, const FieldVisitor& visit) {
+    const RecordSide side = sideOf(path);
+    const ByteView bytes = contentOf(record, side).bytes;
+    const PathSteps steps = PathSteps(path.steps).subspan(1);
+    std::string reason;
+    if (decodeForPath(record, side, steps) || isMeantAsJson(bytes)) {
+        reason = unreadableReason(steps);
+    } else if (m_isSourceDown) {
+        reason = "its schema could not be looked up";
+    } else if (isPlainText(bytes)) {
+        return false;
+    } else {
+        reason = "it is binary, in a format that is not known";
+    }
+    if (!reason.empty()) {
+        return visit({FilterValue::Unreadable{reason}, {}});
+    }
+    const PayloadWalk& walk = walkOfJson();
+    if (walk.error || walk.nodes.empty()) {
+        return visit({FilterValue::Unreadable{"it is too large or too deep"}, {}});
+    }
+    bool isFound = false;
+    const bool hasEnough = visitPathBelow(PayloadPathNode(walk), steps, [&](const PayloadPathNode& node) {
+        isFound = true;
+        return visitNodeValues(node, visit);
+    });
+    if (isFound || m_payload.schema == nullptr) {
+        return hasEnough;
+    }
+    const auto [check, isNew] = m_schemaErrors.try_emplace({m_payload.schema, path.toString()});
+    if (isNew) {
+        // The nearest path may be in any schema so far.
+        auto ofPath = m_schemaErrors |
+                      std::views::filter([&](const auto& one) { return one.first.second == check->first.second; });
+        std::vector<const PayloadSchema*> schemas;
+        for (const auto& [key, error] : ofPath) {
+            schemas.push_back(key.first.get());
+        }
+        std::ranges::fill(ofPath | std::views::values,
+                          checkPayloadPath(schemas, path).transform_error(&Error::text).error_or(""));
+    }
+    return visit({FilterValue::NoValue{check->second}, {}});
 }
 
 }  // namespace brokerscope

@@ -1,12 +1,21 @@
 #pragma once
 
 #include "core/payloads/payload.h"
-#include "core/value/path_step.h"
+#include "core/value/filter/filter_path.h"
+#include "core/value/filter/filter_value.h"
 
 #include <chrono>
 #include <utility>
 
 namespace brokerscope {
+
+inline const NullableBytes& contentOf(const RecordView& record, RecordSide side) {
+    return side == RecordSide::Key ? record.key : record.value;
+}
+// Of a path that begins with key or value.
+inline RecordSide sideOf(const FilterPath& path) {
+    return path.isOfKey() ? RecordSide::Key : RecordSide::Value;
+}
 
 // False if PayloadDecoder::decode() would be. Never blocks.
 bool mayHoldPayload(const PayloadSettings& settings, std::string_view topic, const RecordView& record, RecordSide side);
@@ -39,13 +48,16 @@ public:
 
     // Calls `visit` with the JSON of each value at a path in the decoded key or value, until it returns true. False:
     // it is not decoded.
-    bool visitPath(const RecordView& record, RecordSide side, std::span<const PathStep> steps,
+    bool visitPath(const RecordView& record, RecordSide side, PathSteps steps,
                    const std::function<bool(std::string_view json)>& visit);
 
-    // Whether a payload of visitPath() had any since the last call.
+    // For filters: the whole of a side that is not null, and the values at a path that begins with key or value. Both
+    // report what cannot be read, and return whether the visitor has enough.
+    bool visitWhole(const RecordView& record, RecordSide side, const FieldVisitor& visit);
+    bool visitValues(const RecordView& record, const FilterPath& path, const FieldVisitor& visit);
+
+    // Whether a payload of these three had any since the last call.
     bool takeHadDiagnostics() { return std::exchange(m_hadDiagnostics, false); }
-    // Whether visitPath() has ever lacked the schema that it needed.
-    bool lackedSchema() const { return m_lackedSchema; }
 
 private:
     using Lookup = Result<std::shared_ptr<const PayloadSchema>>;
@@ -55,6 +67,9 @@ private:
     bool decodeFramed(RecordSide side, Payload& payload);
     bool read(Payload& payload, PayloadFormat format, const std::string& message = {}) const;
     bool readUnmarkedAvroJson(Payload& payload) const;
+    bool decodeForPath(const RecordView& record, RecordSide side, PathSteps steps);
+    const PayloadWalk& walkOfJson();
+    std::string unreadableReason(PathSteps steps) const;
 
     std::shared_ptr<const PayloadSettings> m_settings;
     std::string m_topic;
@@ -66,12 +81,12 @@ private:
     std::chrono::steady_clock::time_point m_retryAt;
     std::map<std::pair<RecordSide, bool>, int> m_misses;  // since then, also by plausibility
     Lookup m_skipped;
-    Payload m_payload;  // of visitPath()
+    Payload m_payload;  // of decodeForPath()
     PayloadWalk m_json;
     bool m_skipsJson = false;  // only the nodes of the payload that is being read are needed
     bool m_hadDiagnostics = false;
     bool m_isSourceDown = false;  // the last look-up failed for another reason than an unknown id
-    bool m_lackedSchema = false;
+    std::map<std::pair<std::shared_ptr<const PayloadSchema>, std::string>, std::string> m_schemaErrors;  // by path
 };
 
 }  // namespace brokerscope

@@ -5,8 +5,8 @@
 #include "core/base/strings/uuid.h"
 #include "core/codec/byte_writer.h"
 #include "core/payloads/formats/avro_encoder.h"
-#include "core/payloads/formats/exact_number.h"
 #include "core/payloads/formats/json_schema_check.h"
+#include "core/payloads/formats/number_encoding.h"
 #include "core/payloads/formats/protobuf_encoder.h"
 
 #include <fmt/format.h>

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/payloads/payload_settings.h"
 #include "core/records/record_view.h"
 #include "core/value/filter/filter.h"
 
@@ -7,11 +8,13 @@ namespace brokerscope {
 
 class PayloadDecoder;
 
+inline constexpr std::string_view kMaskedAsSecret = "masked as secret";
+
 // The key, value and headers of a record, for the filters of records and of exchanges. The value of Kafka Connect's
 // session key is never visited. Each function returns whether the visitor has enough. Borrows its arguments.
 class RecordContent {
 public:
-    // Null `record`: it has no fields. Null `payloads`: key and value are plain bytes.
+    // Null `record`: it cannot be read. Null `payloads`: key and value are plain bytes.
     RecordContent(const RecordView* record, PayloadDecoder* payloads) : m_record(record), m_payloads(payloads) {}
 
     bool visitKey(const FieldVisitor& visit) const;
@@ -19,16 +22,16 @@ public:
     bool visitHeaders(const FieldVisitor& visit) const;  // as name:value, and as name:number (headerNumber)
     bool visitText(const FieldVisitor& visit) const;     // all three
     // False: no text of visitHeaders() contains the word, in any case.
-    bool headersMayContain(std::string_view word) const;
+    bool headersMayContain(const FilterLiteral& word) const;
     // The values at a path that begins with key or value.
     bool visitPath(const FilterPath& path, const FieldVisitor& visit) const;
     // As FieldSource::mayPass(), for such a path.
     bool mayPass(const FilterTest& test) const;
+    // Why nothing of this side can be visited; empty: it can.
+    std::string_view unreadableReason(RecordSide side) const;
 
 private:
-    bool visitSide(bool isKey, const FieldVisitor& visit) const;
-    // Nothing: it is plain bytes.
-    std::optional<bool> visitPayload(bool isKey, std::span<const PathStep> steps, const FieldVisitor& visit) const;
+    bool visitSide(RecordSide side, const FieldVisitor& visit) const;
 
     const RecordView* m_record;
     PayloadDecoder* m_payloads;

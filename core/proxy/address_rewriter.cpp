@@ -1,8 +1,8 @@
 #include "core/proxy/address_rewriter.h"
 
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/document/path_values.h"
 #include "core/schema/definitions/field_path.h"
-#include "core/value/filter/path_values.h"
 
 #include <algorithm>
 

@@ -1,20 +1,13 @@
 #include "core/text/nested_view.h"
 
-#include "core/schema/overlays/field_meaning.h"
 #include "core/text/decode_answer.h"
 #include "core/text/diagnostic_json.h"
 #include "core/value/json_object.h"
-#include "core/value/overlay_values.h"
 
 #include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
-
-// What is written as the structure's version, or what it was read as where nothing is.
-std::int64_t structureVersion(const NestedStructure& structure) {
-    return structure.prefixes.empty() ? structure.tree->layouts.back()->version : structure.prefixes.back().value;
-}
 
 const std::string& typeOf(const NestedStructure& structure) {
     return structure.tree->layouts.back()->spec->name;
@@ -67,12 +60,6 @@ private:
     const JsonOptions& m_options;
     std::vector<Diagnostic>& m_remarks;
 };
-
-// Not those whose structure has the secrets.
-bool staysSecret(const NodeRef& node) {
-    const FieldMeaning* meaning = node.field()->spec->meaning;
-    return meaning == nullptr || !meaning->secretUnlessDecoded;
-}
 
 void walk(const NodeRef& node, const NestedView& view, bool mask, const std::string& outer, const TakeStructure& take) {
     if (const auto opened = view.open(node, mask)) {
@@ -138,27 +125,6 @@ void addStructure(JsonObject& object, std::string& out, const std::string& path,
 }
 
 }  // namespace
-
-std::optional<NestedStructure> NestedView::open(const NodeRef& node, bool mask) const {
-    const bool isHidden = mask && isSecret(node);
-    if (opener == nullptr || (isHidden && staysSecret(node))) {
-        return std::nullopt;
-    }
-    auto structure = opener->open(node, context);
-    const bool isWhole =
-        structure && structure->tree != nullptr && structure->tree->unread == 0 && !structure->tree->hasErrors();
-    if (isHidden && structure && !isWhole) {
-        structure->tree = nullptr;
-    }
-    return structure;
-}
-
-NestedView NestedView::within(const NestedStructure& structure) const {
-    NestedView inner = *this;
-    inner.context.group = structure.group;
-    inner.context.request = structure.request;
-    return inner;
-}
 
 std::string structureName(const NestedStructure& structure) {
     return fmt::format("{} v{}", typeOf(structure), structure.tree->layouts.back()->version);

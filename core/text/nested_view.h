@@ -10,18 +10,6 @@
 
 namespace brokerscope {
 
-// With what the structures within bytes fields are opened for printing. Borrows the opener.
-struct NestedView {
-    const NestedOpener* opener = nullptr;  // null: bytes stay bytes
-    NestedContext context = {};
-
-    // Nothing where bytes stay bytes and nothing is to be said of them. With `mask` secrets stay closed, but for those
-    // that are secret until they are decoded, once all of them could be.
-    std::optional<NestedStructure> open(const NodeRef& node, bool mask = false) const;
-    // For what lies within an opened structure.
-    NestedView within(const NestedStructure& structure) const;
-};
-
 // "ConsumerProtocolSubscription v3"; of a structure that was read.
 std::string structureName(const NestedStructure& structure);
 

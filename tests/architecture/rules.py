@@ -62,7 +62,7 @@ WIDGETS = ["QtCore", "QtGui", "QtWidgets", "QtSvg"]
 LIBRARIES = {
     "core": ["nlohmann"],
     "core/base": [],
-    "core/base/strings": ["openssl", "utfcpp"],
+    "core/base/strings": ["openssl", "utfcpp", "utf8proc"],
     "core/base/files": ["archive", "zlib"],
     "core/records": ["zstd", "lz4", "snappy", "zlib", "xxhash"],
     "core/payloads": ["nlohmann", "protobuf", "zlib"],

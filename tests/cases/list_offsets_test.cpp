@@ -1,7 +1,7 @@
 // Questions for offsets as people reported them, byte for byte.
 #include "core/codec/decoder.h"
+#include "core/exchange/document/path_values.h"
 #include "core/text/readable_value.h"
-#include "core/value/filter/path_values.h"
 #include "tests/support/decoding.h"
 
 #include <gtest/gtest.h>
@@ -77,7 +77,7 @@ TEST(ListOffsetsCases, C084_FiltersSeeTheNameFromItsVersionOn) {
                                               "ffffffff000202740200000000fffffffffffffffffffffffd000000");
         std::string label;
         const auto path = FilterPath::parse("request.topics[0].partitions[0].timestamp").value();
-        visitPathValues(NodeRef::root(tree), path, &SchemaRegistry::embedded(), [&label](const FilterValue& value) {
+        visitPathValues(NodeRef::root(tree), path.steps, {}, [&label](const FilterValue& value) {
             label = value.label;
             return true;
         });

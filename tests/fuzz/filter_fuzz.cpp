@@ -49,9 +49,12 @@ public:
 
 private:
     static void visitAll(const FieldVisitor& visit) {
-        for (const FilterValue& value : {FilterValue{std::monostate(), {}}, FilterValue{nullptr, {}},
-                                         FilterValue{true, {}}, FilterValue{std::int64_t{-3}, "NONE"},
-                                         FilterValue{0.5, {}}, FilterValue{std::string_view("orders-0"), {}}}) {
+        for (const FilterValue& value :
+             {FilterValue{std::monostate(), {}}, FilterValue{nullptr, {}}, FilterValue{true, {}},
+              FilterValue{std::int64_t{-3}, "NONE"}, FilterValue{0.5, {}},
+              FilterValue{FilterValue::Decimal{"-1.50e400"}, {}, true},
+              FilterValue{std::string_view("\\u00dc 1"), {}, true}, FilterValue{FilterValue::Unreadable{"cut"}, {}},
+              FilterValue{std::string_view("orders-0"), {}}}) {
             if (visit(value)) {
                 return;
             }

@@ -168,8 +168,22 @@ class SchemaFiles(PayloadTest):
             found = self.decode(values, "--schema-registry", self.folder, "--filter", text)
             self.assertEqual((len(found), self.result.returncode), (count, status), text)
         self.decode(values, "--filter", "value.cents:1")
-        self.assertIn("--filter could not be evaluated", self.result.stderr)
+        self.assertIn("--filter: 2 records could not be evaluated", self.result.stderr)
         self.assertEqual((len(self.decode([framed(2, b'{"a":1}')], "--filter", "value.a:1")), self.result.returncode), (1, 0))
+
+    def test_a_path_that_no_schema_has_is_refused(self):
+        self.write("1.avsc", counter("cents"))
+        self.write("2.avsc", counter("euros"))
+        values = [framed(1, b"\2"), framed(2, b"\4")]
+        for text, status in (("value.euros:9", 0), ("value.euro:9", 2)):
+            self.decode(values, "--schema-registry", self.folder, "--filter", text)
+            self.assertEqual(self.result.returncode, status, text)
+        self.assertIn("nearest: value.euros", self.result.stderr)
+        self.write("crate.proto", CRATE)
+        for choice, text, nearest in (("1.avsc", "value.cent", "value.cents"), ("crate.proto:Crate", "value.tag.a:b", "value.tags.a")):
+            self.decode([], "--value-as", self.folder / choice, "--filter", text)
+            self.assertEqual(self.result.returncode, 2)
+            self.assertIn("nearest: " + nearest, self.result.stderr)
 
 
 if __name__ == "__main__":

@@ -33,10 +33,10 @@ inline std::shared_ptr<const ValueTree> produceOfBatch(int version, int acks, co
 }
 
 // The values are "one" and "two"; attributes 3 is lz4.
-inline constexpr std::string_view kPlainBatch = R"({"baseTimestamp":1000,"records":[{"value":"b25l"}]})";
-inline constexpr std::string_view kIdempotentBatch = R"({"attributes":3,"baseTimestamp":2000,"producerId":8,
+inline constexpr std::string_view kPlainBatch = R"({"baseTimestamp":1790000001000,"records":[{"value":"b25l"}]})";
+inline constexpr std::string_view kIdempotentBatch = R"({"attributes":3,"baseTimestamp":1790000002000,"producerId":8,
     "producerEpoch":0,"baseSequence":0,"records":[{"value":"b25l"}]})";
 inline constexpr std::string_view kOtherValueBatch =
-    R"({"attributes":3,"baseTimestamp":1000,"records":[{"value":"dHdv"}]})";
+    R"({"attributes":3,"baseTimestamp":1790000001000,"records":[{"value":"dHdv"}]})";
 
 }  // namespace brokerscope::testing

@@ -1,6 +1,7 @@
 #include "app/cli/captures/capture_printer.h"
 
 #include "app/cli/streams/text_stream.h"
+#include "app/cli/support/search_report.h"
 #include "core/base/strings/counted.h"
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/brokers/node_values.h"
@@ -48,6 +49,7 @@ CapturePrinter::CapturePrinter(const CommandContext& context, CapturePrinting pr
     : m_context(context)
     , m_printing(std::move(printing))
     , m_groups(context.registry())
+    , m_searches(workers + 1)
     , m_writer(std::make_unique<Writer>(context)) {
     if (workers < 2 || m_printing.isSummary) {
         return;
@@ -63,7 +65,7 @@ CapturePrinter::~CapturePrinter() = default;
 void CapturePrinter::print(CaptureOutput output) {
     if (m_printing.isSummary) {
         for (const CapturedExchange& captured : output.exchanges) {
-            if (passes(captured)) {
+            if (passes(captured, m_searches.back())) {
                 m_hasError = m_hasError || hasDataError(captured);
                 m_summary.add(captured);
             }
@@ -72,7 +74,7 @@ void CapturePrinter::print(CaptureOutput output) {
         giveAll(std::move(output.exchanges));
     } else {
         for (const CapturedExchange& captured : output.exchanges) {
-            if (passes(captured)) {
+            if (passes(captured, m_searches.back())) {
                 printExchange(*m_writer, captured, m_groups);
             }
         }
@@ -91,7 +93,7 @@ void CapturePrinter::print(CaptureOutput output) {
 
 void CapturePrinter::finish(const CaptureStatistics& statistics) {
     flush();
-    reportUnsearched();
+    reportFilter();
     if (!m_hasKafka && statistics.recordedRuns == 0 && statistics.protocolLogs == 0) {
         m_context.remark(fmt::format("no Kafka traffic found in {} and {}{}: {}", counted(statistics.packets, "packet"),
                                      counted(statistics.connections, "TCP connection", "TCP connections"),
@@ -111,9 +113,13 @@ void CapturePrinter::finish(const CaptureStatistics& statistics) {
     }
 }
 
-void CapturePrinter::reportUnsearched() const {
-    if (const std::string unsearched = m_unsearched.text(); !unsearched.empty()) {
-        m_context.remark(unsearched);
+void CapturePrinter::reportFilter() {
+    SearchTally all;
+    for (const SearchTally& tally : m_searches) {
+        all.add(tally);
+    }
+    if (!m_printing.filter.isEmpty() && reportSearch(m_context, m_printing.filter, all, "exchange") != kDone) {
+        m_hasError = true;
     }
 }
 
@@ -124,14 +130,12 @@ void CapturePrinter::flush() {
     m_context.streams.out.flush();
 }
 
-bool CapturePrinter::passes(const CapturedExchange& captured) const {
+bool CapturePrinter::passes(const CapturedExchange& captured, SearchTally& tally) const {
     if (m_printing.filter.isEmpty()) {
         return true;
     }
     const ExchangeFields fields(m_context.registry(), captured, m_context.choice(), m_context.limits);
-    const bool isMatch = m_printing.filter.matches(fields);
-    m_unsearched.add(fields.recordSearch().gaps);
-    return isMatch;
+    return tally.test(m_printing.filter, fields, RowPosition::ofFrame(captured.packet()));
 }
 
 // Gives the exchanges a copy of the reader's topic names, which changes only while no worker prints. False: the copy
@@ -191,7 +195,7 @@ void CapturePrinter::give(std::shared_ptr<Chunk> chunk) {
         const Writer& writer = *m_writers[worker];
         writer.stream().setOffer(print);
         for (const CapturedExchange& captured : chunk->exchanges) {
-            if (passes(captured)) {
+            if (passes(captured, m_searches[worker])) {
                 printExchange(writer, captured, *chunk->groups);
             }
         }
@@ -203,8 +207,9 @@ void CapturePrinter::give(std::shared_ptr<Chunk> chunk) {
 // later.
 std::shared_ptr<GroupFacts> CapturePrinter::groupsFor(const std::vector<CapturedExchange>& exchanges) {
     std::shared_ptr<GroupFacts> before;
+    SearchTally uncounted;  // they are tested again when they are printed
     for (const CapturedExchange& captured : exchanges) {
-        if (!m_printing.isVerbose || !speaksOfGroup(m_context, captured) || !passes(captured)) {
+        if (!m_printing.isVerbose || !speaksOfGroup(m_context, captured) || !passes(captured, uncounted)) {
             continue;
         }
         if (before == nullptr) {

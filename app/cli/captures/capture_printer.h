@@ -4,8 +4,7 @@
 #include "app/cli/captures/captured_fields.h"
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/streams/ordered_work.h"
-#include "core/capture/record_search.h"
-#include "core/value/filter/filter.h"
+#include "core/value/filter/search_tally.h"
 
 #include <atomic>
 #include <memory>
@@ -37,7 +36,7 @@ public:
     void print(CaptureOutput output);
     void finish(const CaptureStatistics& statistics);
     void flush();
-    void reportUnsearched() const;  // records that the filter could not search; finish() does it too
+    void reportFilter();  // see reportSearch(); finish() does it too
     // Of what was printed before flush().
     bool hasError() const { return m_hasError; }
 
@@ -54,7 +53,7 @@ private:
     void giveAll(std::vector<CapturedExchange> exchanges);
     void give(std::shared_ptr<Chunk> chunk);
     std::shared_ptr<GroupFacts> groupsFor(const std::vector<CapturedExchange>& exchanges);
-    bool passes(const CapturedExchange& captured) const;
+    bool passes(const CapturedExchange& captured, SearchTally& tally) const;
     void remark(const CaptureDiagnostic& diagnostic);
 
     const CommandContext& m_context;
@@ -64,7 +63,7 @@ private:
     std::shared_ptr<const TopicNames> m_namesSource;
     std::shared_ptr<TopicNames> m_names;  // its copy
     std::size_t m_sourceNameCount = 0;    // when the copy was last extended
-    mutable UnsearchedExchanges m_unsearched;
+    std::vector<SearchTally> m_searches;  // one a worker, and the last of this thread
     bool m_hasKafka = false;
     std::atomic<bool> m_hasError = false;
     std::unique_ptr<Writer> m_writer;                // of this thread

@@ -1,11 +1,11 @@
 #include "app/cli/captures/captured_fields.h"
 
 #include "core/base/strings/control_characters.h"
-#include "core/base/strings/nearest_name.h"
 #include "core/capture/exchange_fields.h"
 #include "core/capture/wire_size.h"
 #include "core/exchange/summary/rebuilt_exchange.h"
-#include "core/value/filter/field_names.h"
+#include "core/payloads/payload_paths.h"
+#include "core/value/filter/path_schema.h"
 #include "core/value/json_object.h"
 #include "core/value/json_text.h"
 
@@ -155,26 +155,6 @@ void appendText(std::string& out, std::string_view text) {
     }
 }
 
-void collectParts(const nlohmann::json& at, const std::vector<PathStep>& steps, std::size_t next,
-                  std::vector<std::string>& out) {
-    if (next == steps.size()) {
-        out.push_back(at.dump(-1, ' ', true));
-        return;
-    }
-    const PathStep& step = steps[next];
-    if (!step.isElement) {
-        if (at.is_object() && at.contains(step.name)) {
-            collectParts(at[step.name], steps, next + 1, out);
-        }
-        return;
-    }
-    for (std::size_t i = 0; at.is_array() && i < at.size(); ++i) {
-        if (step.element == PathStep::kAny || static_cast<std::size_t>(step.element) == i) {
-            collectParts(at[i], steps, next + 1, out);
-        }
-    }
-}
-
 std::string columnJson(const FilterValue& value) {
     if (!value.label.empty()) {
         return jsonQuoted(value.label);
@@ -190,11 +170,6 @@ std::string columnJson(const FilterValue& value) {
     }
     const auto* flag = std::get_if<bool>(&value.value);
     return flag == nullptr ? "null" : *flag ? "true" : "false";
-}
-
-Error unknownField(const std::string& name, const std::vector<std::string>& known) {
-    const std::string nearest = nearestName(name, known);
-    return {MessageId::UnknownField, {name, nearest.empty() ? "" : "; nearest: " + nearest}, std::nullopt, {}};
 }
 
 std::vector<std::string> knownNames(const FilterVocabulary& vocabulary) {
@@ -216,7 +191,7 @@ bool CapturedFields::Field::isMessage() const {
 
 bool CapturedFields::Field::hasMany() const {
     const bool isColumnOfMany = column && (name == "topic" || name == "note");
-    return isColumnOfMany || std::any_of(steps.begin(), steps.end(), [](const PathStep& step) {
+    return isColumnOfMany || isInList || std::any_of(steps.begin(), steps.end(), [](const PathStep& step) {
                return step.isElement && step.element == PathStep::kAny;
            });
 }
@@ -235,9 +210,11 @@ Result<void> CapturedFields::add(const std::string& name, const SchemaRegistry& 
     }
     field.steps = path->steps;
     if (path->scope != PathScope::Message) {
-        if (fieldNamed(registry, path->scope, path->schemaPath()) == nullptr) {
-            return std::unexpected(unknownField(name, nearbyPaths(registry, *path)));
+        const auto place = checkPath(scopeSchema(registry, path->scope), *path);
+        if (!place) {
+            return std::unexpected(place.error());
         }
+        field.isInList = place->isInList && std::ranges::none_of(field.steps, &PathStep::isElement);
         field.path = m_paths.size();
         m_paths.push_back(std::move(*path));
         m_fields.push_back(std::move(field));
@@ -251,7 +228,7 @@ Result<void> CapturedFields::add(const std::string& name, const SchemaRegistry& 
         field.column = vocabulary.columnIndex(name);
     }
     if (!field.key && !field.column) {
-        return std::unexpected(unknownField(name, knownNames(vocabulary)));
+        return std::unexpected(unknownFieldError(name, knownNames(vocabulary)));
     }
     m_fields.push_back(std::move(field));
     return {};
@@ -286,13 +263,16 @@ void CapturedFields::visit(const Field& field, const Values& all, const TakeJson
         const CommandContext& context = messages.context();
         ExchangeFields(context.registry(), messages.captured(), context.choice(), context.limits)
             .visitColumn(*field.column, [&](const FilterValue& value) {
-                take(columnJson(value));
+                if (value.isLeaf()) {
+                    take(columnJson(value));
+                }
                 return false;
             });
     } else if (const std::string text = kKeys[*field.key].json(messages); field.steps.size() > 1) {
-        std::vector<std::string> found;
-        collectParts(nlohmann::json::parse(text, nullptr, false), field.steps, 1, found);
-        std::for_each(found.begin(), found.end(), take);
+        visitJsonNodes(text, PathSteps(field.steps).subspan(1), [&take](const PayloadPathNode& node) {
+            take(node.json());
+            return false;
+        });
     } else if (!text.empty()) {
         take(text);
     }

@@ -35,6 +35,7 @@ private:
         std::optional<std::size_t> key;     // index in the table of keys
         std::optional<std::size_t> column;  // index in exchangeVocabulary()
         std::optional<std::size_t> path;    // index in m_paths
+        bool isInList = false;              // it leads through arrays without "[]"
 
         bool isMessage() const;
         bool hasMany() const;

@@ -2,8 +2,8 @@
 
 #include "core/capture/exchange_columns.h"
 #include "core/exchange/brokers/node_values.h"
+#include "core/exchange/document/path_values.h"
 #include "core/schema/overlays/field_meaning.h"
-#include "core/value/filter/path_values.h"
 #include "core/value/json_writer.h"
 #include "core/value/overlay_values.h"
 
@@ -38,11 +38,15 @@ void addFromTree(const CapturedMessages& messages, const FilterPath& path, JsonT
     }
     const NodeRef from =
         path.scope == PathScope::Header ? NodeRef::root(tree).find("header").value_or(NodeRef()) : bodyOf(tree);
-    const JsonOptions options = messages.context().json();
-    visitPathNodes(from, path, [&](const NodeRef& node) {
+    const CommandContext& context = messages.context();
+    const JsonOptions options = context.json();
+    const NestedOpener opener(context.registry(), context.choice(), context.limits);
+    const NestedView nested{&opener, {path.scope == PathScope::Response ? bodyOf(messages.request()) : NodeRef()}};
+    const auto add = [&](const NodeRef& node) {
         texts.add(toJson(node, options));
         return false;
-    });
+    };
+    visitPathNodes(from, path, add, nested, options.mask);
 }
 
 }  // namespace

@@ -1,6 +1,8 @@
 #include "app/cli/captures/file_problems.h"
 
 #include "app/cli/captures/captured_output.h"
+#include "app/cli/support/input_files.h"
+#include "core/investigation/investigation.h"
 #include "core/text/diagnostic_json.h"
 
 #include <algorithm>
@@ -28,6 +30,16 @@ FileProblemSinks printFileProblems(const CommandContext& context, int& status) {
                 print(isLoss(diagnostic), path, captureRemarkLine(diagnostic));
             }
         }};
+}
+
+std::vector<std::string> groupNamesInFiles(const CommandContext& context, const SourceFiles& files) {
+    Investigation all(context.registry(), {.files = files}, {investigationOptions(context), InvestigationGoal::Events});
+    all.run({});
+    std::vector<std::string> known;
+    for (const SharedTimeline& timeline : all.finish()->timelines) {
+        known.push_back(timeline->group);
+    }
+    return known;
 }
 
 }  // namespace brokerscope

@@ -3,10 +3,13 @@
 #include "app/cli/files/file_dump.h"
 #include "app/cli/files/segment_listing.h"
 #include "app/cli/support/payload_session.h"
+#include "app/cli/support/search_report.h"
 #include "app/cli/support/wildcards.h"
 #include "core/base/files/input_path.h"
+#include "core/storage/layouts/topic_record_reader.h"
 
 #include <CLI/CLI.hpp>
+#include <set>
 
 namespace brokerscope {
 namespace {
@@ -102,21 +105,20 @@ private:
     bool m_isDamaged = false;
 };
 
-int runDumpCommand(const CommandContext& context, const DumpOptions& options) {
-    const auto format = context.format({"text", "json"});
-    if (!format) {
-        return context.fail(format.error());
+// Null: the files are not all of one internal topic.
+const InternalTopicFacts* commonInternalTopic(const CommandContext& context, const DumpOptions& options) {
+    const TopicRecordReader reader(context.registry(), context.choice());
+    std::set<const InternalTopicFacts*> topics;
+    for (const std::string& path : options.files) {
+        topics.insert(decodedTopic(reader, options.segment.decode, path));
     }
-    if (const std::string problem = options.segment.problem(); !problem.empty()) {
-        return context.fail(kUsageError, problem);
+    if (topics.size() != 1) {
+        return nullptr;
     }
-    SegmentOptions segment = options.segment;
-    segment.isJson = *format == "json";
-    auto filter = parseRecordFilter(context, options.filter);
-    if (!filter) {
-        return context.fail(filter.error());
-    }
-    segment.filter = std::move(*filter);
+    return *topics.begin();
+}
+
+int dumpFiles(const CommandContext& context, const DumpOptions& options, const SegmentOptions& segment) {
     DumpRun dump(context, segment);
     for (const std::string& path : options.files) {
         if (options.files.size() > 1 && !segment.isJson) {
@@ -127,6 +129,29 @@ int runDumpCommand(const CommandContext& context, const DumpOptions& options) {
         }
     }
     return dump.status();
+}
+
+int runDumpCommand(const CommandContext& context, const DumpOptions& options) {
+    const auto format = context.format({"text", "json"});
+    if (!format) {
+        return context.fail(format.error());
+    }
+    if (const std::string problem = options.segment.problem(); !problem.empty()) {
+        return context.fail(kUsageError, problem);
+    }
+    SegmentOptions segment = options.segment;
+    segment.isJson = *format == "json";
+    auto filter = parseRecordFilter(context, options.filter, {}, commonInternalTopic(context, options));
+    if (!filter) {
+        return context.fail(filter.error());
+    }
+    segment.filter = std::move(*filter);
+    const int status = dumpFiles(context, options, segment);
+    if (segment.filter.isEmpty() || status == kUsageError) {
+        return status;
+    }
+    context.streams.out.flush();
+    return std::max(status, reportSearch(context, segment.filter, context.payloads->search(), "record"));
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 #include "app/cli/groups/group_overview.h"
 
-#include "app/cli/groups/group_names.h"
 #include "app/cli/groups/groups_output.h"
+#include "app/cli/live/group_names.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/support/not_found.h"
 #include "app/cli/support/waiting_line.h"
@@ -49,7 +49,7 @@ int tellProblems(const CommandContext& context, LiveCluster& cluster, const Grou
         if (!group.isThere && group.outcome == SurveyOutcome::Refused &&
             group.errorCode == error_code::kGroupIdNotFound) {
             if (!names) {
-                names = listedGroupNames(cluster).value_or(std::vector<std::string>());
+                names = knownGroupNames(cluster);
             }
             status = std::max(status, context.fail(kDataError, notFoundSentence("Group", group.group, *names)));
         } else if (group.outcome != SurveyOutcome::Told) {

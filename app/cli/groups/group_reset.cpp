@@ -1,7 +1,7 @@
 #include "app/cli/groups/group_reset.h"
 
-#include "app/cli/groups/group_names.h"
 #include "app/cli/live/cluster_options.h"
+#include "app/cli/live/group_names.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/streams/interruption.h"
 #include "app/cli/support/exit_status.h"
@@ -110,7 +110,7 @@ std::string missingName(const CommandContext& context, LiveCluster& cluster, con
     if (found.groups.empty() || found.groups.front().errorCode != error_code::kGroupIdNotFound) {
         return "";
     }
-    return notFoundSentence("Group", needed, listedGroupNames(cluster).value_or(std::vector<std::string>()));
+    return notFoundSentence("Group", needed, knownGroupNames(cluster));
 }
 
 bool hasTime(const OffsetReset& reset) {

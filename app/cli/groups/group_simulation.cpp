@@ -3,6 +3,7 @@
 #include "app/cli/captures/file_problems.h"
 #include "app/cli/groups/group_overview.h"
 #include "app/cli/support/input_files.h"
+#include "app/cli/support/not_found.h"
 #include "core/base/strings/parse_integer.h"
 #include "core/groups/assignors/assignment_explanation.h"
 #include "core/groups/assignors/assignment_prediction.h"
@@ -59,14 +60,15 @@ SimulatedSource groupOfFiles(const CommandContext& context, const std::string& g
         return {.status = context.fail(paths.error())};
     }
     SimulatedSource source;
+    const SourceFiles sources = classifyFiles(*paths, context.limits);
     Investigation investigation(
-        context.registry(), {.files = classifyFiles(*paths, context.limits)},
+        context.registry(), {.files = sources},
         {.options = investigationOptions(context, {group}), .problems = printFileProblems(context, source.status)});
     investigation.run({});
     const InvestigationSnapshot& snapshot = *investigation.finish();
     if (snapshot.timelines.empty()) {
-        return {.status = std::max(source.status,
-                                   context.fail(kDataError, "group " + escapedName(group) + ": no data found"))};
+        const std::string sentence = noGroupDataSentence(group, groupNamesInFiles(context, sources));
+        return {.status = std::max(source.status, context.fail(kDataError, sentence))};
     }
     source.timeline = snapshot.timelines.back();
     if (const LagHistory lags = snapshot.lagOf(group); !lags.empty()) {

@@ -7,9 +7,11 @@
 #include "app/cli/groups/groups_actions.h"
 #include "app/cli/groups/watched_groups.h"
 #include "app/cli/live/cluster_options.h"
+#include "app/cli/live/group_names.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/streams/interruption.h"
 #include "app/cli/support/input_files.h"
+#include "app/cli/support/not_found.h"
 #include "app/cli/support/option_words.h"
 #include "app/cli/support/wildcards.h"
 #include "core/exchange/local_clock.h"
@@ -140,10 +142,10 @@ WatchPrinting watchPrinting(const GroupsOptions& options, const std::string& for
     return {format == "json", width, !options.files.empty(), format == "markdown"};
 }
 
-int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched, SourceFiles files,
-               InvestigationSetup setup) {
+int watchFiles(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched,
+               const SourceFiles& files, InvestigationSetup setup) {
     setup.publish = [&watched](const SharedSnapshot& snapshot) { watched.print(*snapshot); };
-    Investigation investigation(context.registry(), {.files = std::move(files)}, std::move(setup));
+    Investigation investigation(context.registry(), {.files = files}, std::move(setup));
     investigation.run({});
     const InvestigationSnapshot& last = *investigation.finish();
     int status = kDone;
@@ -152,7 +154,7 @@ int watchFiles(const CommandContext& context, const GroupsOptions& options, Watc
     }
     for (const std::string& group : options.groups) {
         if (!watched.hasSeen(group)) {
-            status = context.fail(kDataError, fmt::format("group {}: no data found", escapedName(group)));
+            status = context.fail(kDataError, noGroupDataSentence(group, groupNamesInFiles(context, files)));
         }
     }
     return status;
@@ -175,8 +177,8 @@ void readLagForReport(const CommandContext& context, WatchedCluster& source, Inv
     }
 }
 
-int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched, SourceFiles files,
-                 InvestigationSetup setup) {
+int watchCluster(const CommandContext& context, const GroupsOptions& options, WatchedGroups& watched,
+                 const SourceFiles& files, InvestigationSetup setup) {
     std::optional<std::chrono::milliseconds> duration;
     std::optional<std::chrono::milliseconds> since;
     std::optional<std::chrono::milliseconds> pace;
@@ -212,8 +214,9 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
         const auto passed = std::chrono::steady_clock::now() - began;
         watched.print(*snapshot);
         if (snapshot->cluster.isWatching && !snapshot->files.isReading) {
-            const ClusterStatus& status = snapshot->cluster;
-            watched.printLiveStatus(wanted.poll, passed > kSilence && status.isObserved && status.listProblem.empty());
+            const bool isLate =
+                passed > kSilence && snapshot->cluster.isObserved && snapshot->cluster.listProblem.empty();
+            watched.printLiveStatus(wanted.poll, isLate, [&cluster] { return knownGroupNames(cluster); });
         }
         const bool isReadingPast = snapshot->files.isReading || snapshot->cluster.isCatchingUp;
         const bool isOver = duration && passed >= *duration && !isReadingPast;
@@ -221,7 +224,7 @@ int watchCluster(const CommandContext& context, const GroupsOptions& options, Wa
             done.cancel();
         }
     };
-    Investigation investigation(context.registry(), {.files = std::move(files), .cluster = source}, std::move(setup));
+    Investigation investigation(context.registry(), {.files = files, .cluster = source}, std::move(setup));
     investigation.run(done);
     if (const auto problem = source->problem()) {
         return cluster.fail(context, *problem);

@@ -2,6 +2,7 @@
 
 #include "app/cli/groups/lag_output.h"
 #include "app/cli/output/log_reports.h"
+#include "app/cli/support/not_found.h"
 #include "core/base/strings/counted.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/text/formats/assignment_text.h"
@@ -97,7 +98,8 @@ void WatchedGroups::printOnce(const std::string& notice) {
     }
 }
 
-void WatchedGroups::printLiveStatus(const GroupPollOptions& poll, bool isLate) {
+void WatchedGroups::printLiveStatus(const GroupPollOptions& poll, bool isLate,
+                                    const std::function<std::vector<std::string>()>& listGroups) {
     // A stable group has no events for long.
     for (const std::string& group : poll.groups) {
         if (m_introduced.contains(group)) {
@@ -109,7 +111,10 @@ void WatchedGroups::printLiveStatus(const GroupPollOptions& poll, bool isLate) {
             m_introduced.insert(group);
             m_context.remark("bscope: " + sight);
         } else if (isLate && (!isKnown || found->second->lanes.blind.empty())) {
-            printOnce(fmt::format("group {} does not exist yet", escapedName(group)));
+            const std::string notice = fmt::format("group {} does not exist yet", escapedName(group));
+            if (m_printedNotices.insert(notice).second) {
+                m_context.remark("bscope: " + withSuggestion(notice, group, listGroups()));
+            }
         }
     }
     // Again whenever it has doubled.

@@ -26,8 +26,9 @@ public:
 
     void print(const InvestigationSnapshot& snapshot);
     // After print(), of a live cluster: the state of the named groups once it is known, and how often groups are
-    // polled. `isLate`: what is not known by now is reported as missing.
-    void printLiveStatus(const GroupPollOptions& poll, bool isLate);
+    // polled. `isLate`: what is not known by now is reported as missing, with the nearest name of `listGroups`.
+    void printLiveStatus(const GroupPollOptions& poll, bool isLate,
+                         const std::function<std::vector<std::string>()>& listGroups);
     // The report of each group, by name.
     void printReports() const;
 

@@ -170,14 +170,20 @@ Result<OffsetsPrinting> printingOf(const CommandContext& context, const OffsetsO
                            options.oneline};
 }
 
-int printRecords(const CommandContext& context, OffsetsSource& source, OffsetsPrinting printing) {
+int printRecords(const CommandContext& context, OffsetsSource& source, const OffsetsPrinting& printing) {
     if (const int status = source.open(false); status != kDone) {
         return status;
     }
-    OffsetsPrinter printer(context, std::move(printing), source.topicNames());
-    const int status = source.read([&printer](const TopicEntry& entry) { return printer.print(entry); },
-                                   [&printer] { printer.flush(); });
+    OffsetsPrinter printer(context, printing, source.topicNames());
+    int status = source.read([&printer](const TopicEntry& entry) { return printer.print(entry); },
+                             [&printer] { printer.flush(); });
     printer.finish();
+    if (status <= kDataError) {
+        status = std::max(status, printer.reportFilter());
+    }
+    if (!printer.hasPrinted()) {
+        source.suggestGroups(printing.groups);
+    }
     return std::max(status, printer.status());
 }
 
@@ -203,7 +209,9 @@ int printState(const CommandContext& context, const OffsetsOptions& options, Off
     }
     OffsetsState state(context, printing);
     const int status = read(state);
-    state.print(source.topicNames());
+    if (!state.print(source.topicNames())) {
+        source.suggestGroups(printing.groups);
+    }
     state.tellCounts();
     return std::max(status, state.status());
 }
@@ -287,7 +295,7 @@ int run(const CommandContext& context, OffsetsOptions options) {
     const std::optional<std::int32_t> partition = fetch.partition;
     OffsetsSource source(context, options, std::move(fetch));
     if (!options.isOfState()) {
-        return printRecords(context, source, std::move(*printing));
+        return printRecords(context, source, *printing);
     }
     StatePrinting wanted{printing->topic,    printing->decodedAs, printing->isJson, printing->groups, {},
                          printing->isGuessed};

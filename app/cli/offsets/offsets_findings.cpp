@@ -154,6 +154,7 @@ int printHistoryWith(const TopicNameOf& names, const CommandContext& context, Of
     if (!history.isSeen()) {
         status =
             std::max(status, context.fail(kDataError, fmt::format("no records found for {}", escapedName(object))));
+        source.suggestGroups({object});
     } else if (changes.empty() && !facts.empty()) {
         status = std::max(
             status, context.fail(kDataError,

@@ -2,6 +2,8 @@
 
 #include "app/cli/offsets/offsets_state.h"
 #include "app/cli/streams/text_stream.h"
+#include "app/cli/support/search_report.h"
+#include "core/workbench/topics/topic_chunk.h"
 
 #include <algorithm>
 #include <ostream>
@@ -51,7 +53,28 @@ int OffsetsPrinter::status() const {
     return worst;
 }
 
+bool OffsetsPrinter::hasPrinted() const {
+    return m_text.hasPrinted() || std::ranges::any_of(m_texts, &OffsetsText::hasPrinted);
+}
+
+int OffsetsPrinter::reportFilter() const {
+    int status = kDone;
+    const RecordFilter* filter = m_text.filter();
+    if (filter != nullptr) {
+        status = reportSearch(m_context, m_printing.filter, filter->tally(), "record");
+    }
+    if (m_printing.isChoosing() && !hasPrinted() && (filter == nullptr || filter->tally().matches() > 0)) {
+        m_context.remark(m_read.noMatchText("record"));
+    }
+    return status;
+}
+
 bool OffsetsPrinter::print(const TopicEntry& entry) {
+    if (const auto header = headerOf(entry.entry)) {
+        m_read.addMisses(wantedRecordCount({.first = entry.first, .end = entry.end}, *header), entry.partition);
+    } else {
+        m_read.addMisses(1, entry.partition);
+    }
     if (isUndecided()) {
         return tryEntry(entry);
     }

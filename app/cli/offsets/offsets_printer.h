@@ -25,6 +25,9 @@ public:
     void flush();
     // All was read.
     void finish();
+    bool hasPrinted() const;
+    // After finish(), of a topic that could be read: see reportSearch().
+    int reportFilter() const;
     // 1 where bytes were malformed or the records are of no internal topic, else 0. Of what was printed before flush().
     int status() const;
 
@@ -64,6 +67,7 @@ private:
     OffsetsPrinting m_printing;
     TopicNameOf m_nameOf;
     std::size_t m_workers;
+    SearchTally m_read;                                 // all records, as misses
     OffsetsText m_text;                                 // of this thread
     std::vector<std::unique_ptr<OffsetsText>> m_texts;  // one a worker
     // Printed commits by partition and producer that wait for their marker.

@@ -1,8 +1,13 @@
 #include "app/cli/offsets/offsets_source.h"
 
+#include "app/cli/live/group_names.h"
+#include "app/cli/support/input_files.h"
 #include "app/cli/support/reading_progress.h"
 #include "core/investigation/topic_files/file_metadata.h"
 #include "core/investigation/topic_files/topic_file_reader.h"
+#include "core/records/record_reader.h"
+#include "core/storage/layouts/group_key.h"
+#include "core/value/filter/search_tally.h"
 #include "core/workbench/groups/group_location.h"
 #include "core/workbench/topics/metadata_log_reading.h"
 
@@ -59,6 +64,32 @@ int OffsetsSource::read(const TakeTopicEntry& take, const std::function<void()>&
     }
     choosePartition();
     return readTopicOfBroker(m_context, *m_cluster, m_fetch, take, idle);
+}
+
+void OffsetsSource::suggestGroups(const std::set<std::string>& groups) {
+    if (groups.empty() || m_fetch.topic != kOffsetsTopic) {
+        return;
+    }
+    std::set<std::string> known;
+    RecordReader reader(m_context.limits);
+    const auto takeEntry = [&](const TopicEntry& entry) {
+        for (reader.open(entry.entry); !reader.header().isControl() && reader.next();) {
+            known.emplace(groupOfKey(reader.record().key.bytes));
+        }
+        return true;
+    };
+    if (isOfFiles()) {
+        FileTopicSource(m_context.registry(), {m_fetch.topic, m_options.files, {}, {}}, captureFilesOptions(m_context),
+                        {})
+            .read({[&](const TopicChunk& chunk) { return forEachEntry(chunk, takeEntry); }});
+    } else if (const auto listed = listedGroupNames(*m_cluster)) {
+        known.insert(listed->begin(), listed->end());
+    }
+    for (const std::string& group : groups) {
+        if (const std::string question = didYouMean(group, {known.begin(), known.end()}); !question.empty()) {
+            m_context.remark(question);
+        }
+    }
 }
 
 std::vector<TopicSegment> OffsetsSource::segmentsOf(const FileTopic& files, const StateMoment& moment,

@@ -10,6 +10,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 
 namespace brokerscope {
 
@@ -31,6 +32,8 @@ public:
     int read(const TakeTopicEntry& take, const std::function<void()>& idle);
     // What makes the state at a moment, snapshots first; on a terminal with its progress. Its status.
     int readState(const StateMoment& moment, StateBeginning beginning, const TakeTopicEntry& take);
+    // For each of these that __consumer_offsets lacks, names a similar group on stderr. It reads files again.
+    void suggestGroups(const std::set<std::string>& groups);
 
     // By the metadata of the cluster or the recording, or of a copy of __cluster_metadata beside the files, which is
     // read when first asked. Any thread, once open() connected.

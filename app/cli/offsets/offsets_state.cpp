@@ -93,7 +93,7 @@ bool OffsetsState::take(const TopicEntry& entry) {
     return m_fold.take(entry);
 }
 
-void OffsetsState::print(const TopicNameOf& nameOf) {
+bool OffsetsState::print(const TopicNameOf& nameOf) {
     std::multiset<std::int32_t> printed;  // the partition of each object
     for (const auto& [partition, state] : states()) {
         for (const StateObjectId& id : state->objects()) {
@@ -127,6 +127,7 @@ void OffsetsState::print(const TopicNameOf& nameOf) {
                                                    escapedName(fmt::format("{}", fmt::join(m_printing.groups, ", "))),
                                                    m_printing.moment.isNow() ? "" : " up to that point"));
     }
+    return !printed.empty();
 }
 
 // What is asked of a moment that the log does not have is not what the log said then.

@@ -48,7 +48,7 @@ public:
     // All was read.
     void finish() { m_fold.finish(); }
     // Objects by partition, kind and id.
-    void print(const TopicNameOf& nameOf);
+    bool print(const TopicNameOf& nameOf);  // false: there was nothing to print
     // On stderr, how much was read, as brokers log it when they load, and what is missing.
     void tellCounts();
     int status() const { return m_status; }

@@ -32,6 +32,7 @@ OffsetsText::OffsetsText(const CommandContext& context, const OffsetsPrinting& p
         const TopicRowContext rows{
             &context.registry(), m_printing.topic, m_printing.decodedAs, context.limits, {}, m_nameOf};
         m_filter.emplace(m_printing.filter, rows, context.choice(), m_printing.decodedAs == kShareStateTopic);
+        m_filter->setScope([this](const RecordView& record) { return isWanted(record); });
     }
 }
 
@@ -56,7 +57,7 @@ std::uint64_t OffsetsText::append(std::string& out, const TopicEntry& entry, std
     m_partition = entry.partition;
     m_checkpoint = entry.checkpoint;
     if (m_filter) {
-        m_filter->open(entry.partition, entry.entry);
+        m_filter->open(entry.partition, entry.entry, {.first = entry.first, .end = entry.end});
         if (m_filter->canSkipEntry() && decided == 0 && !m_printing.hasInfo()) {
             return 0;
         }
@@ -117,8 +118,7 @@ std::uint64_t OffsetsText::countPrinted(const TopicEntry& entry) {
         if (m_printing.isChoosing() && m_flat.read(record)) {
             count += isWanted(m_flat.record(), m_flat.phrase()) ? 1 : 0;
         } else if (m_printing.isChoosing()) {
-            const TopicRecord read = m_texts.reader().read(m_topic, record.key, record.value);
-            count += isWanted(read, phraseOf(read, record, m_nameOf, m_context.limits)) ? 1 : 0;
+            count += isWanted(record) ? 1 : 0;
         } else {
             ++count;
         }
@@ -145,6 +145,11 @@ bool OffsetsText::isWanted(const TopicRecord& read, const RecordPhrase& subject)
     }
     return m_printing.types.empty() || m_printing.types.contains(asciiLowered(read.name)) ||
            (read.type && m_printing.types.contains(std::to_string(*read.type)));
+}
+
+bool OffsetsText::isWanted(const RecordView& record) const {
+    const TopicRecord read = m_texts.reader().read(m_topic, record.key, record.value);
+    return isWanted(read, phraseOf(read, record, m_nameOf, m_context.limits));
 }
 
 void OffsetsText::addPartition(JsonObject& object) const {

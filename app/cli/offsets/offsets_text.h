@@ -82,6 +82,8 @@ public:
 
     // As many as asked for are there.
     bool isEnough() const { return m_printing.most && m_printed >= *m_printing.most; }
+    bool hasPrinted() const { return m_printed > 0; }
+    const RecordFilter* filter() const { return m_filter ? &*m_filter : nullptr; }
     // 1 where bytes were malformed, else 0.
     int status() const { return m_status; }
 
@@ -94,6 +96,7 @@ private:
     void endFlatObject();
     bool appendData(const RecordView& record);
     bool isWanted(const TopicRecord& read, const RecordPhrase& subject) const;
+    bool isWanted(const RecordView& record) const;
     void appendPlace() const;
     void appendHeading(const RecordView& record, std::string_view heading);
     const ControlText& controlOf(const RecordView& record);

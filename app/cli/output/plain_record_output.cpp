@@ -44,22 +44,19 @@ PlainRecordOutput::PlainRecordOutput(const CommandContext& context, const TopicR
     }
 }
 
-bool PlainRecordOutput::beginEntry(std::int32_t partition, const BatchEntry& entry) {
+PlainRecordOutput::~PlainRecordOutput() {
+    if (m_filter) {
+        m_context.payloads->addSearch(m_filter->tally());
+    }
+}
+
+bool PlainRecordOutput::beginEntry(std::int32_t partition, const BatchEntry& entry, const WantedRows& wanted) {
     if (!m_filter) {
         return true;
     }
-    const std::uint64_t faults = m_filter->faults();
-    const bool wasIncomplete = isFilterIncomplete();
-    const bool hasMatch = m_filter->open(partition, entry);
+    const bool hasMatch = m_filter->open(partition, entry, wanted);
     if (m_filter->schemaProblem()) {
         noteMissingSchema(*m_filter->schemaProblem());
-    }
-    if (!wasIncomplete && isFilterIncomplete()) {
-        m_context.payloads->addProblem("--filter could not be evaluated for records whose schema is not available");
-    }
-    if (faults == 0 && m_filter->faults() > 0) {
-        m_context.payloads->addProblem("warning: some records are malformed, and a filter sees only what was read of "
-                                       "them. --filter faulty lists them");
     }
     return hasMatch;
 }

@@ -11,18 +11,21 @@
 namespace brokerscope {
 
 // Filters the records of one topic, and writes those of an ordinary topic with their payloads. Problems go to the
-// context's PayloadSession. Not thread safe.
+// context's PayloadSession, and at its end so does the filter's tally. Not thread safe.
 class PlainRecordOutput {
 public:
     PlainRecordOutput(const CommandContext& context, const TopicRowContext& topic, const Filter& filter);
+    ~PlainRecordOutput();
+    PlainRecordOutput(const PlainRecordOutput&) = delete;
+    PlainRecordOutput& operator=(const PlainRecordOutput&) = delete;
 
     // Before the records of each entry. False: the filter admits none of them.
-    bool beginEntry(std::int32_t partition, const BatchEntry& entry);
+    bool beginEntry(std::int32_t partition, const BatchEntry& entry, const WantedRows& wanted);
     bool admits(std::int64_t number) const { return !m_filter || m_filter->matches(static_cast<std::size_t>(number)); }
     // Whether reading the entry would neither print nor report anything.
     bool canSkipEntry() const { return m_filter && m_filter->canSkipEntry(); }
-    // Whether the filter could not be evaluated for a record, for want of its schema.
-    bool isFilterIncomplete() const { return m_filter && m_filter->lackedSchema(); }
+    // Empty: the filter could be evaluated for every record so far.
+    std::string unknownText() const { return m_filter ? m_filter->tally().unknownText("record") : std::string(); }
 
     // As appendRecordMembers() and appendRecordLine(). False: a payload does not fit.
     bool appendMembers(std::string& out, const RecordView& record, const TakeText& take);

@@ -1,6 +1,7 @@
 #include "app/cli/output/segment_text.h"
 
 #include "app/cli/support/payload_session.h"
+#include "core/base/saturated.h"
 #include "core/records/offset_gaps.h"
 #include "core/storage/files/log_file_name.h"
 #include "core/text/diagnostic_json.h"
@@ -58,9 +59,8 @@ void SegmentText::append(std::string& out, const SegmentPart& part, PartFinding 
     if (part.entry.kind == EntryKind::Message && !facts.count && !m_options.batchesOnly) {
         completeWrapper(part.entry, facts);
     }
-    const bool isShown = isWanted(facts) && (m_plain->beginEntry(m_partition, part.entry) || part.remark);
-    m_hasError = m_hasError || m_plain->isFilterIncomplete();
-    if (!isShown) {
+    const WantedRows wanted{.first = m_options.from, .end = saturatedSum(m_options.to, std::int64_t{1})};
+    if (!isWanted(facts) || !(m_plain->beginEntry(m_partition, part.entry, wanted) || part.remark)) {
         return;
     }
     if (m_options.batchesOnly) {

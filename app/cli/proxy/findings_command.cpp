@@ -5,12 +5,14 @@
 #include "app/cli/captures/captured_output.h"
 #include "app/cli/captures/file_problems.h"
 #include "app/cli/live/cluster_options.h"
+#include "app/cli/live/group_names.h"
 #include "app/cli/live/live_cluster.h"
 #include "app/cli/output/log_reports.h"
 #include "app/cli/proxy/finding_expectations.h"
 #include "app/cli/proxy/finding_output.h"
 #include "app/cli/streams/interruption.h"
 #include "app/cli/support/input_files.h"
+#include "app/cli/support/not_found.h"
 #include "app/cli/support/reading_progress.h"
 #include "app/cli/support/waiting_line.h"
 #include "app/cli/support/wildcards.h"
@@ -92,7 +94,7 @@ Result<FindingPeriod> parsePeriod(const FindingsOptions& options, const ZoneOffs
 
 // `status` is that of reading the sources.
 int reportFindings(const CommandContext& context, const FindingsOptions& options, const InvestigationSnapshot& snapshot,
-                   bool isJson, int status) {
+                   bool isJson, int status, const std::function<std::vector<std::string>()>& allGroups) {
     for (const Finding& finding : *snapshot.findings) {
         printFinding(context, finding, isJson);
     }
@@ -110,7 +112,7 @@ int reportFindings(const CommandContext& context, const FindingsOptions& options
     }
     for (const std::string& group : options.groups) {
         if (!found.contains(group)) {
-            status = context.fail(kDataError, "group " + escapedName(group) + ": no data found");
+            status = context.fail(kDataError, noGroupDataSentence(group, allGroups()));
         }
     }
     const bool hasCaptures = snapshot.files.captures.progress.size > 0;
@@ -175,7 +177,8 @@ int findInFiles(const CommandContext& context, const FindingsOptions& options, b
     if (const auto& unread = snapshot.files.captures.progress.failure) {
         status = std::max<int>(status, unread->id == MessageId::FileShrank ? kDataError : kUsageError);
     }
-    status = reportFindings(context, options, snapshot, isJson, status);
+    status =
+        reportFindings(context, options, snapshot, isJson, status, [&] { return groupNamesInFiles(context, files); });
     return std::max(status,
                     writeHtmlReport(context, options, fmt::format("{}", fmt::join(options.paths, " + ")), snapshot));
 }
@@ -246,7 +249,8 @@ int findInCluster(const CommandContext& context, const FindingsOptions& options,
     const InvestigationSnapshot& snapshot = *investigation.finish();
     const auto failed = watched->problem();
     int status = failed ? cluster.fail(context, *failed) : reportUnread(context, snapshot);
-    status = reportFindings(context, options, snapshot, isJson, status);
+    status =
+        reportFindings(context, options, snapshot, isJson, status, [&cluster] { return knownGroupNames(cluster); });
     const std::string source = cluster.workbench().settings().bootstrap.front().toString();
     return std::max(status, writeHtmlReport(context, options, source, snapshot));
 }

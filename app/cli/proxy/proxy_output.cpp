@@ -95,7 +95,7 @@ void ProxyOutput::printFindings(bool includesChanged) {
 }
 
 void ProxyOutput::finish(const ProxyStatus& status, const std::vector<FaultRule>& rules) {
-    m_printer.reportUnsearched();
+    m_printer.reportFilter();
     if (m_investigation) {
         m_investigation->finish();
     }

@@ -34,4 +34,12 @@ const InternalTopicFacts* decodedTopic(const TopicRecordReader& reader, const De
     return file && *file != "-" ? reader.topic(topicOfFile(*file)) : nullptr;
 }
 
+const InternalTopicFacts* decodedTopicNamed(const TopicRecordReader& reader, const DecodeOption& option,
+                                            std::string_view topic) {
+    if (option.isAuto()) {
+        return reader.topic(topic);
+    }
+    return decodedTopic(reader, option, std::nullopt);
+}
+
 }  // namespace brokerscope

@@ -25,5 +25,8 @@ void addDecodeOption(CLI::App& command, DecodeOption& option);
 // without a file, and for standard input, nothing is decoded. `option` is one that the command line took.
 const InternalTopicFacts* decodedTopic(const TopicRecordReader& reader, const DecodeOption& option,
                                        const std::optional<std::string>& file);
+// The same for the records of the topic with this name.
+const InternalTopicFacts* decodedTopicNamed(const TopicRecordReader& reader, const DecodeOption& option,
+                                            std::string_view topic);
 
 }  // namespace brokerscope

@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/payloads/payload_encoder.h"
+#include "core/payloads/schema_store.h"
 #include "core/text/diagnostic_json.h"
 #include "core/workbench/topics/schema_sources.h"
 #include "core/workbench/topics/topic_row_fields.h"
@@ -87,6 +88,11 @@ std::shared_ptr<const PayloadSettings> PayloadSession::settingsFor(const std::st
     return folder.empty() ? m_settings : m_beside[folder];
 }
 
+void PayloadSession::addSearch(const SearchTally& tally) {
+    const std::scoped_lock lock(m_mutex);
+    m_search.add(tally);
+}
+
 void PayloadSession::addProblem(const std::string& line) {
     constexpr std::size_t kMaxProblems = 10;
     const std::scoped_lock lock(m_mutex);
@@ -111,8 +117,21 @@ void addRecordFilterOption(CLI::App& command, std::string& text) {
         ->type_name("FILTER");
 }
 
-Result<Filter> parseRecordFilter(const CommandContext& context, const std::string& text) {
-    auto filter = parseRowFilter(text, {&context.registry(), {}, {}});
+Result<Filter> parseRecordFilter(const CommandContext& context, const std::string& text, const std::string& topic,
+                                 const InternalTopicFacts* internalTopic) {
+    TopicRowContext rows{
+        .registry = &context.registry(), .topic = topic, .decodedAs = {}, .payloads = context.payloads->settings()};
+    if (internalTopic != nullptr) {
+        rows.decodedAs = internalTopic->topic;
+    }
+    // Paths are checked against the selected schemas that are cached. One that is missing is reported with its records.
+    for (const RecordSide side : kRecordSides) {
+        const PayloadChoice& choice = rows.payloads->defaults.at(std::to_underlying(side));
+        if (choice.format == PayloadFormat::Unknown && !text.empty()) {
+            std::ignore = rows.payloads->schemas->find(schemaKeyInTopic(choice.schema, topic, side));
+        }
+    }
+    auto filter = parseRowFilter(text, rows);
     if (!filter) {
         return failure(MessageId::Other, {"--filter: " + errorLine(filter.error())});
     }

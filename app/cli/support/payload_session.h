@@ -2,7 +2,7 @@
 
 #include "app/cli/support/command_context.h"
 #include "core/payloads/payload_settings.h"
-#include "core/value/filter/filter.h"
+#include "core/value/filter/search_tally.h"
 
 #include <chrono>
 #include <mutex>
@@ -11,6 +11,7 @@ namespace brokerscope {
 
 class Workbench;
 struct ClusterSnapshot;
+struct InternalTopicFacts;
 
 // The schemas and formats of one command, and what went wrong with them. Thread safe once it is prepared.
 class PayloadSession {
@@ -27,6 +28,10 @@ public:
     const std::shared_ptr<const PayloadSettings>& settings() const { return m_settings; }
     // Without a registry, with the _schemas beside that segment.
     std::shared_ptr<const PayloadSettings> settingsFor(const std::string& segment);
+
+    // What the command's filter has looked at. search() is for when nothing is added any more.
+    void addSearch(const SearchTally& tally);
+    const SearchTally& search() const { return m_search; }
 
     void addProblem(const std::string& line);
     // Prints each of the first few problems once, on stderr. In the command's own thread.
@@ -46,13 +51,15 @@ private:
     std::map<std::string, std::shared_ptr<const PayloadSettings>> m_beside;  // by folder
     std::vector<std::string> m_problems;
     std::size_t m_reported = 0;
+    SearchTally m_search;
 };
 
 // Whether there is a source of schemas, or a format was chosen.
 bool decodesPayloads(const PayloadSettings& settings);
 
-// --filter of fetch and dump. Warns of a column's name that may be meant as text.
+// --filter of fetch and dump. Warns of a column's name that may be meant as text. `internalTopic` may be null.
 void addRecordFilterOption(CLI::App& command, std::string& text);
-Result<Filter> parseRecordFilter(const CommandContext& context, const std::string& text);
+Result<Filter> parseRecordFilter(const CommandContext& context, const std::string& text, const std::string& topic,
+                                 const InternalTopicFacts* internalTopic);
 
 }  // namespace brokerscope

@@ -162,6 +162,9 @@ int printTopic(const CommandContext& context, LiveCluster& cluster, const FetchO
     };
     const int readStatus = readChunks(context, cluster, fetch, source, take, [&printer] { printer.flush(); });
     printer.finish();
+    if (readStatus == kDone || printer.hasRead()) {
+        printer.reportFilter();
+    }
     const int omittedStatus = reportOmitted(context, source);
     return std::max({readStatus, status, omittedStatus, printer.status()});
 }
@@ -189,11 +192,14 @@ int runFetch(const CommandContext& context, const FetchCommandOptions& options) 
         }
         printing.format = std::move(*parsed);
     }
-    auto filter = parseRecordFilter(context, options.filter);
+    const TopicRecordReader reader(context.registry(), context.choice());
+    auto filter = parseRecordFilter(context, options.filter, fetch->topic,
+                                    decodedTopicNamed(reader, options.decode, fetch->topic));
     if (!filter) {
         return context.fail(filter.error());
     }
     printing.filter = std::move(*filter);
+    printing.warnsOfUnknown = fetch->follow;
     LiveCluster cluster(kKept);
     if (const int status = cluster.connect(context); status != kDone) {
         return status;

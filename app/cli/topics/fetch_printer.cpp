@@ -2,6 +2,7 @@
 
 #include "app/cli/streams/text_stream.h"
 #include "app/cli/support/payload_session.h"
+#include "app/cli/support/search_report.h"
 #include "app/cli/topics/topic_reading.h"
 #include "core/base/strings/counted.h"
 #include "core/records/batch_crc.h"
@@ -49,9 +50,7 @@ void FetchPrinter::worsen(int status) {
 void FetchPrinter::beginPartition(const FetchPiece& piece) {
     if (piece.topic != m_topic || !m_plain) {
         m_topic = piece.topic;
-        const TopicRecordReader& reader = m_topicRecords.reader();
-        m_decodedTopic =
-            m_options.decode.isAuto() ? reader.topic(m_topic) : decodedTopic(reader, m_options.decode, std::nullopt);
+        m_decodedTopic = decodedTopicNamed(m_topicRecords.reader(), m_options.decode, m_topic);
         m_partition = -1;
         const auto& payloads = m_context.payloads->settings();
         m_plain.emplace(m_context,
@@ -143,8 +142,12 @@ bool FetchPrinter::beginBatch(const FetchPiece& piece, const BatchEntry& entry, 
 }
 
 bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) {
-    m_plain->beginEntry(piece.partition, entry);
-    worsen(m_plain->isFilterIncomplete() ? kDataError : kDone);
+    const WantedRows wanted = wantedOf(piece);
+    m_plain->beginEntry(piece.partition, entry, wanted);
+    if (m_options.warnsOfUnknown && !m_plain->unknownText().empty()) {
+        m_options.warnsOfUnknown = false;
+        m_context.payloads->addProblem("--filter: so far, " + m_plain->unknownText());
+    }
     if (m_plain->canSkipEntry()) {
         return true;
     }
@@ -155,7 +158,6 @@ bool FetchPrinter::printEntry(const FetchPiece& piece, const BatchEntry& entry) 
     }
     bool goesOn = true;
     std::int64_t number = 0;
-    const WantedRows wanted = wantedOf(piece);
     for (m_reader.open(entry); goesOn && m_reader.next();) {
         const RecordView& record = m_reader.record();
         if (!m_plain->admits(number++) || (!wanted.contains(record) && !record.isOffsetMissing)) {
@@ -292,6 +294,13 @@ void FetchPrinter::finish() {
     flush();
     tellCounts();
     tellHeld();
+}
+
+void FetchPrinter::reportFilter() {
+    m_plain.reset();
+    if (!m_options.filter.isEmpty()) {
+        worsen(reportSearch(m_context, m_options.filter, m_context.payloads->search(), "record"));
+    }
 }
 
 void FetchPrinter::tellCounts() const {

@@ -28,6 +28,7 @@ struct FetchPrinterOptions {
     std::optional<RecordFormat> format = {};
     bool warnsOfTransactions = false;  // once, at the first transactional record
     Filter filter = {};
+    bool warnsOfUnknown = false;  // once, at the first record that the filter cannot evaluate
 };
 
 // Prints the records of fetched pieces, one a line, and says on stderr what is wrong with them. Control records are no
@@ -44,6 +45,9 @@ public:
     // Prints the records that still wait for a transaction marker. Then, on stderr: what was left out, and where a
     // transaction holds a committed reader back.
     void finish();
+    bool hasRead() const { return m_partition >= 0; }
+    // After finish(): see reportSearch().
+    void reportFilter();
 
     // 1 where an answer held an error or bytes were malformed, 3 where a partition could not be read to its end for
     // want of answers.

@@ -10,12 +10,6 @@ namespace {
 
 constexpr std::int64_t kEpochUnitFactor = 1000;
 
-bool isPlausibleEpochMs(std::int64_t ms) {
-    constexpr std::int64_t kYear2001Ms = 978'307'200'000;
-    constexpr std::int64_t kYear2100Ms = 4'102'444'800'000;
-    return ms >= kYear2001Ms && ms < kYear2100Ms;
-}
-
 std::string adviceForEpochNumber(std::string_view prefix, std::int64_t number) {
     const std::string digits = std::to_string(number);
     constexpr std::size_t kDateDigits = 8;
@@ -37,6 +31,12 @@ std::string adviceForEpochNumber(std::string_view prefix, std::int64_t number) {
 }
 
 }  // namespace
+
+bool isPlausibleEpochMs(std::int64_t ms) {
+    constexpr std::int64_t kYear2001Ms = 978'307'200'000;
+    constexpr std::int64_t kYear2100Ms = 4'102'444'800'000;
+    return ms >= kYear2001Ms && ms < kYear2100Ms;
+}
 
 bool looksLikeEpochSeconds(std::int64_t number) {
     return number > 0 && number < INT64_MAX / kEpochUnitFactor && isPlausibleEpochMs(number * kEpochUnitFactor);

@@ -1,5 +1,6 @@
 #include "core/exchange/comparison/expected_values.h"
 
+#include "core/base/strings/epoch_time.h"
 #include "core/exchange/brokers/node_values.h"
 #include "core/exchange/comparison/replay_facts.h"
 #include "core/records/batch_crc.h"
@@ -43,14 +44,15 @@ bool followsFromCount(const NodeRef& lastOffsetDelta) {
     return lastOffsetDelta.node().integer == integerField(lastOffsetDelta.parent(), "recordsCount", 0) - 1;
 }
 
-// -1 for "no timestamp", or -2 for "earliest", is no time.
+// -1 for "no timestamp", -2 for "earliest", or a number of seconds, is no time.
 bool isOrdinaryValue(const NodeRef& node, const std::vector<std::string>& none) {
     const auto text = leafText(node);
     if (!text || std::ranges::find(none, *text) != none.end()) {
         return false;
     }
     const FieldMeaning* meaning = node.field()->spec->meaning;
-    return meaning == nullptr || meaning->time != FieldMeaning::TimeKind::Time || node.node().integer >= 0;
+    return meaning == nullptr || meaning->time != FieldMeaning::TimeKind::Time ||
+           isPlausibleEpochMs(node.node().integer);
 }
 
 std::optional<ExpectedDifference> expectedByTable(const NodeRef& left, const NodeRef& right) {

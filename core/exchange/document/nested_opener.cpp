@@ -3,6 +3,7 @@
 #include "core/codec/decoder.h"
 #include "core/records/record_trees.h"
 #include "core/schema/overlays.h"
+#include "core/schema/overlays/field_meaning.h"
 #include "core/schema/own_formats.h"
 #include "core/value/overlay_values.h"
 
@@ -84,7 +85,38 @@ bool fitsExactly(const std::shared_ptr<const ValueTree>& tree) {
     return tree != nullptr && tree->unread == 0 && !tree->hasErrors();
 }
 
+// Not those whose structure has the secrets.
+bool staysSecret(const NodeRef& node) {
+    const FieldMeaning* meaning = node.field()->spec->meaning;
+    return meaning == nullptr || !meaning->secretUnlessDecoded;
+}
+
 }  // namespace
+
+std::optional<NestedStructure> NestedView::open(const NodeRef& node, bool mask) const {
+    const bool isHidden = mask && isSecret(node);
+    if (opener == nullptr || (isHidden && staysSecret(node))) {
+        return std::nullopt;
+    }
+    auto structure = opener->open(node, context);
+    const bool isWhole =
+        structure && structure->tree != nullptr && structure->tree->unread == 0 && !structure->tree->hasErrors();
+    if (isHidden && structure && !isWhole) {
+        structure->tree = nullptr;
+    }
+    return structure;
+}
+
+NestedView NestedView::within(const NestedStructure& structure) const {
+    NestedView inner = *this;
+    inner.context.group = structure.group;
+    inner.context.request = structure.request;
+    return inner;
+}
+
+std::int64_t structureVersion(const NestedStructure& structure) {
+    return structure.prefixes.empty() ? structure.tree->layouts.back()->version : structure.prefixes.back().value;
+}
 
 ByteSpan contentSpan(const NodeRef& node) {
     const Node self = node.node();

@@ -91,6 +91,21 @@ private:
     Limits m_limits;
 };
 
+// With what the structures within bytes fields are opened. Borrows the opener.
+struct NestedView {
+    const NestedOpener* opener = nullptr;  // null: bytes stay bytes
+    NestedContext context = {};
+
+    // Nothing where bytes stay bytes and nothing is to be said of them. With `mask` secrets stay closed, but for those
+    // that are secret until they are decoded, once all of them could be.
+    std::optional<NestedStructure> open(const NodeRef& node, bool mask = false) const;
+    // For what lies within an opened structure.
+    NestedView within(const NestedStructure& structure) const;
+};
+
+// What is written as the version of a structure that was read, or what it was read as where nothing is.
+std::int64_t structureVersion(const NestedStructure& structure);
+
 // The span of a node's content, without its prefixes.
 ByteSpan contentSpan(const NodeRef& node);
 

@@ -3,9 +3,9 @@
 #include "core/base/strings/base64.h"
 #include "core/base/strings/uuid.h"
 #include "core/codec/byte_writer.h"
-#include "core/payloads/formats/exact_number.h"
 #include "core/payloads/formats/json_access.h"
 #include "core/payloads/formats/logical_text.h"
+#include "core/payloads/formats/number_encoding.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #include "core/payloads/formats/json_schema_check.h"
 
 #include "core/base/strings/text_conversion.h"
-#include "core/payloads/formats/exact_number.h"
 #include "core/payloads/formats/json_access.h"
+#include "core/payloads/formats/number_encoding.h"
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,6 @@
 
 #include "core/value/verbatim_text.h"
 
-#include <cctype>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -10,11 +9,16 @@ namespace brokerscope {
 
 namespace {
 
+constexpr std::string_view kUtf8ByteOrderMark = "\xef\xbb\xbf";
+
 class JsonWalker {
 public:
-    explicit JsonWalker(PayloadWalk& walk) : m_walk(walk) {}
+    JsonWalker(PayloadWalk& walk, JsonDialect dialect) : m_walk(walk), m_dialect(dialect) {}
 
     bool document() {
+        if (m_dialect == JsonDialect::OfRecords) {
+            take(kUtf8ByteOrderMark);
+        }
         skip(kBlanks);
         const bool isRead = value({}, m_walk.at);
         skip(kBlanks);
@@ -174,6 +178,11 @@ private:
             node.type = "boolean";
         } else {
             node.type = "number";
+            if (m_dialect == JsonDialect::OfRecords && (take("NaN") || take("Infinity") || take("-Infinity"))) {
+                m_walk.warn(fmt::format("{} is not standard JSON", since(first)), first);
+                m_walk.appendText(asBytes(since(first)));
+                return true;
+            }
             if (!number()) {
                 return false;
             }
@@ -183,12 +192,27 @@ private:
     }
 
     PayloadWalk& m_walk;
+    JsonDialect m_dialect;
 };
 
 }  // namespace
 
-bool walkJson(PayloadWalk& walk) {
-    return JsonWalker(walk).document();
+bool walkJson(PayloadWalk& walk, JsonDialect dialect) {
+    return JsonWalker(walk, dialect).document();
+}
+
+std::string_view trimmedJson(std::string_view text) {
+    constexpr std::string_view kBlanks = " \t\r\n";
+    if (text.starts_with(kUtf8ByteOrderMark)) {
+        text.remove_prefix(kUtf8ByteOrderMark.size());
+    }
+    while (!text.empty() && kBlanks.contains(text.front())) {
+        text.remove_prefix(1);
+    }
+    while (!text.empty() && kBlanks.contains(text.back())) {
+        text.remove_suffix(1);
+    }
+    return text;
 }
 
 std::string unquotedJson(std::string_view json) {
@@ -200,29 +224,6 @@ std::string unquotedJson(std::string_view json) {
     }
     const auto parsed = nlohmann::json::parse(json, nullptr, false);
     return parsed.is_string() ? parsed.get<std::string>() : std::string(json);
-}
-
-bool visitPayloadPath(const PayloadWalk& walk, std::uint32_t node, std::span<const PathStep> steps,
-                      const std::function<bool(std::uint32_t)>& visit) {
-    const PayloadNode& self = walk.nodes[node];
-    if (steps.empty() && self.kind != PayloadKind::Array) {
-        return self.kind != PayloadKind::Gap && visit(node);
-    }
-    const PathStep step = steps.empty() ? PathStep() : steps.front();
-    const bool passesThrough = self.kind == PayloadKind::Array && !step.isElement;
-    std::int64_t position = 0;
-    for (std::uint32_t i = node + 1; i < self.end; i = walk.nodes[i].end, ++position) {
-        const bool matches =
-            step.isElement
-                ? step.element == PathStep::kAny || step.element == position
-                : passesThrough || std::ranges::equal(walk.nodes[i].name, step.name, [](char own, char written) {
-                      return own == written || (written == '_' && std::ispunct(static_cast<unsigned char>(own)) != 0);
-                  });
-        if (matches && visitPayloadPath(walk, i, steps.subspan(passesThrough ? 0 : 1), visit)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 }  // namespace brokerscope

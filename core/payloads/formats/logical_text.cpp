@@ -4,7 +4,7 @@
 #include "core/base/strings/parse_integer.h"
 #include "core/base/strings/utc_time.h"
 #include "core/base/strings/written_time.h"
-#include "core/payloads/formats/exact_number.h"
+#include "core/payloads/formats/number_encoding.h"
 #include "core/value/json_text.h"
 
 #include <algorithm>

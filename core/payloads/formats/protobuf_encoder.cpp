@@ -2,8 +2,8 @@
 
 #include "core/base/strings/base64.h"
 #include "core/codec/byte_writer.h"
-#include "core/payloads/formats/exact_number.h"
 #include "core/payloads/formats/json_access.h"
+#include "core/payloads/formats/number_encoding.h"
 #include "core/payloads/formats/protobuf_scalars.h"
 
 #include <algorithm>

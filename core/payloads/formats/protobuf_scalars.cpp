@@ -2,8 +2,8 @@
 
 #include "core/base/strings/parse_integer.h"
 #include "core/base/strings/text_conversion.h"
-#include "core/payloads/formats/exact_number.h"
 #include "core/payloads/formats/logical_text.h"
+#include "core/payloads/formats/number_encoding.h"
 
 #include <array>
 #include <fmt/format.h>

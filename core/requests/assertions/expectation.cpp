@@ -1,8 +1,8 @@
 #include "core/requests/assertions/expectation.h"
 
+#include "core/exchange/document/path_values.h"
 #include "core/requests/assertions/asserted_records.h"
 #include "core/requests/assertions/expectation_parser.h"
-#include "core/value/filter/path_values.h"
 #include "core/value/json_reader_document.h"
 #include "core/value/json_text.h"
 #include "core/value/json_writer.h"
@@ -29,8 +29,7 @@ std::string jsonString(std::string_view text) {
 
 // A literal as JSON: what can be a JSON value is one, unless it was quoted.
 std::string literalJson(const FilterLiteral& literal) {
-    const bool isNumber = literal.number && literal.unit == FilterLiteral::Unit::None &&
-                          literal.text.find_first_not_of("-.0123456789") == std::string::npos;
+    const bool isNumber = literal.exact && literal.unit == FilterLiteral::Unit::None;
     const bool isWord = literal.text == "null" || literal.text == "true" || literal.text == "false";
     if (literal.isQuoted || (!isNumber && !isWord)) {
         return jsonString(literal.text);
@@ -101,7 +100,8 @@ Result<Expectation> Expectation::parse(std::string_view text, const ConditionCon
 
 bool Expectation::holdsFor(const FilterValue& value) const {
     const auto is = [&](const FilterLiteral& literal) {
-        return compares(value, m_kind == Kind::In ? FilterOperator::Equal : m_operator, literal);
+        return compareValue(value, m_kind == Kind::In ? FilterOperator::Equal : m_operator, literal) ==
+               FilterOutcome::Match;
     };
     return m_kind == Kind::Exists || m_kind == Kind::Absent || std::any_of(m_literals.begin(), m_literals.end(), is);
 }

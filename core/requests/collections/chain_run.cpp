@@ -1,8 +1,8 @@
 #include "core/requests/collections/chain_run.h"
 
 #include "core/base/strings/ascii.h"
+#include "core/exchange/document/path_values.h"
 #include "core/requests/assertions/asserted_records.h"
-#include "core/value/filter/path_values.h"
 #include "core/value/json_writer.h"
 
 #include <algorithm>

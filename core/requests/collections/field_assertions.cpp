@@ -1,11 +1,11 @@
 #include "core/requests/collections/field_assertions.h"
 
 #include "core/base/strings/utf8.h"
+#include "core/exchange/document/path_values.h"
 #include "core/records/record_formats.h"
 #include "core/requests/files/variable_text.h"
 #include "core/schema/overlays/field_meaning.h"
 #include "core/schema/schema_registry.h"
-#include "core/value/filter/path_values.h"
 #include "core/value/leaf_value.h"
 
 #include <fmt/format.h>

@@ -15,6 +15,7 @@ namespace brokerscope {
 struct RecordInfo {
     std::string text;               // peers' text is not escaped; it has no secrets
     std::string markerGroup;        // of a marker whose transaction has offsets of exactly one group
+    std::string memberNames;        // SeenMembers::namesInLastRecord
     bool isOrdinaryCommit = false;  // outside a transaction, and not known to go backwards
     bool isBackwardCommit = false;
     std::int64_t roundOffset = -1;  // of a commit, as GroupRecordTracker::takeCommit() returns it

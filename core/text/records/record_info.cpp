@@ -48,6 +48,7 @@ const RecordInfo& RecordInfoWriter::describe(std::int32_t partition, const Batch
     state.lastOffset = record.offset;
     m_info.text.clear();
     m_info.markerGroup.clear();
+    m_info.memberNames.clear();
     m_info.isOrdinaryCommit = m_info.isBackwardCommit = false;
     m_info.roundOffset = -1;
     if (batch.isControl()) {
@@ -97,6 +98,7 @@ void RecordInfoWriter::describeData(Partition& state, std::int32_t partition, co
     if (outcome == RecordOutcome::NoSubject || outcome == RecordOutcome::UnknownType ||
         !isOffsetCommit(commit.key.type)) {
         m_info.text = boundedInfo(templatedInfo(m_context, record, state.members));
+        m_info.memberNames = std::exchange(state.members.namesInLastRecord, {});
         if (outcome != RecordOutcome::NoSubject && outcome != RecordOutcome::UnknownType) {
             takeGroupRecord(state, commit, outcome == RecordOutcome::Read);
         }

@@ -114,6 +114,7 @@ public:
         if (m_record.isTombstone && m_record.name == "GroupMetadata") {
             m_members.ofClassicGroups.erase(textField(m_key, "group").value_or(""));
         }
+        noteMemberNames();
         const InfoScope scope{[this](std::string_view root) { return root == "key" ? m_key : m_value; },
                               [this](std::string_view name) { return derived(name); }};
         std::string text;
@@ -197,6 +198,33 @@ private:
         std::vector<std::string> texts;
         std::ranges::transform(batches, std::back_inserter(texts), deliveryText);
         return infoList(texts, texts.size());
+    }
+
+    static std::string namesOf(const NodeRef& member) {
+        std::string names;
+        for (const char* field : {"memberId", "clientId", "instanceId", "groupInstanceId", "clientHost"}) {
+            if (const auto name = textField(member, field); name && !name->empty()) {
+                names.append(*name, static_cast<std::size_t>(name->starts_with('/'))) += '\n';
+            }
+        }
+        return names;
+    }
+
+    // Only a member's metadata record has its names. The others have its id alone.
+    void noteMemberNames() {
+        if (const auto id = m_key.isValid() ? textField(m_key, "memberId") : std::nullopt) {
+            if (const std::string names = m_value.isValid() ? namesOf(m_value) : ""; !names.empty()) {
+                m_members.footprint += m_members.names.contains(*id) ? 0 : kSeenMemberBytes + id->size() + names.size();
+                m_members.names[*id] = names;
+            }
+            if (const auto known = m_members.names.find(*id); known != m_members.names.end()) {
+                m_members.namesInLastRecord = known->second;
+            }
+        } else if (m_value.isValid()) {
+            for (const NodeRef& member : elementsField(m_value, "members")) {
+                m_members.namesInLastRecord += namesOf(member);
+            }
+        }
     }
 
     std::string member() {

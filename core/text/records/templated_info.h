@@ -13,7 +13,9 @@ namespace brokerscope {
 struct SeenMembers {
     std::map<std::string, std::set<std::string>> ofClassicGroups;  // member ids by group
     std::map<std::string, std::string> clientIds;                  // by member id
-    std::size_t footprint = 0;                                     // approximate bytes ever added
+    std::map<std::string, std::string> names;  // by member id: its client id, instance id and host, a line each
+    std::string namesInLastRecord;             // of the members that it is about, in the same form
+    std::size_t footprint = 0;                 // approximate bytes ever added
 };
 
 // How the records of one internal topic are decoded. It borrows the reader and the topic.

@@ -2,7 +2,7 @@
 
 namespace brokerscope {
 
-void FieldSource::visitTexts(std::span<const std::size_t> columns, std::string_view /*word*/,
+void FieldSource::visitTexts(std::span<const std::size_t> columns, const FilterLiteral& /*word*/,
                              const FieldVisitor& visit) const {
     bool hasEnough = false;
     const FieldVisitor noting = [&](const FilterValue& value) {

@@ -9,6 +9,7 @@
 
 namespace brokerscope {
 
+struct FilterLiteral;
 struct FilterTest;
 
 // What a filter asks of one row: an exchange, a record. Columns are cheap, paths may decode. A field that the row lacks
@@ -24,14 +25,15 @@ public:
 
     // The values of the text columns, in which a word without a column is searched. A source may change their order,
     // and leave out those that cannot add a match for this word.
-    virtual void visitTexts(std::span<const std::size_t> columns, std::string_view word,
+    virtual void visitTexts(std::span<const std::size_t> columns, const FilterLiteral& word,
                             const FieldVisitor& visit) const;
     // False: the source can tell without decoding that no value at the test's path passes it.
     virtual bool mayPass(const FilterTest& /*test*/) const { return true; }
 
-    // Whether any of the records that the row carries passes.
+    // Calls `passes` with each record that the row carries, until one does. `visit` gets FilterValue::Unreadable for
+    // those that it cannot give.
     using RecordTest = std::function<bool(const FieldSource& record)>;
-    virtual bool hasRecord(const RecordTest& /*passes*/) const { return false; }
+    virtual void visitRecords(const RecordTest& /*passes*/, const FieldVisitor& /*visit*/) const {}
 };
 
 }  // namespace brokerscope

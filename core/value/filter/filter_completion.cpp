@@ -2,8 +2,8 @@
 
 #include "core/base/strings/ascii.h"
 #include "core/schema/overlays/field_meaning.h"
-#include "core/value/filter/field_names.h"
 #include "core/value/filter/filter_parser.h"
+#include "core/value/filter/path_schema.h"
 
 #include <algorithm>
 #include <array>
@@ -41,15 +41,14 @@ void offerFields(Offers& offers, std::string_view typed, const SchemaRegistry& r
     if (scope == kPathScopes.end()) {
         return;
     }
-    std::string schemaPath;
+    Result<FilterPath> path;
     if (parent.size() + 1 > scopePrefix(*scope).size()) {
-        const auto path = FilterPath::parse(parent);
-        if (!path) {
-            return;
-        }
-        schemaPath = path->schemaPath();
+        path = FilterPath::parse(parent);
     }
-    for (const std::string& name : fieldsBelow(registry, *scope, schemaPath)) {
+    if (!path) {
+        return;
+    }
+    for (const std::string& name : namesBelow(scopeSchema(registry, *scope), path->steps)) {
         offers.add(std::string(parent) + '.' + name, {});
     }
 }
@@ -93,7 +92,7 @@ void offerPathValues(Offers& offers, std::string_view name, const SchemaRegistry
     if (!path || path->scope == PathScope::Message) {
         return;
     }
-    const FieldSpec* field = fieldNamed(registry, path->scope, path->schemaPath());
+    const FieldSpec* field = findInSchema(scopeSchema(registry, path->scope), path->steps).value_or(PathSchema()).field;
     if (field == nullptr) {
         return;
     }

@@ -3,14 +3,12 @@
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/epoch_time.h"
 #include "core/base/strings/nearest_name.h"
-#include "core/base/strings/parse_integer.h"
-#include "core/base/strings/word_search.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
-#include <tuple>
+#include <compare>
+#include <fmt/format.h>
 
 namespace brokerscope {
 namespace {
@@ -18,170 +16,189 @@ namespace {
 struct UnitRow {
     std::string_view name;
     FilterLiteral::Unit unit;
-    double factor;
+    std::uint32_t factor;
+    int exponent = 0;  // of ten
 };
 
 constexpr std::array kUnits{UnitRow{"", FilterLiteral::Unit::None, 1},
-                            UnitRow{"us", FilterLiteral::Unit::Duration, 0.001},
+                            UnitRow{"us", FilterLiteral::Unit::Duration, 1, -3},
                             UnitRow{"ms", FilterLiteral::Unit::Duration, 1},
                             UnitRow{"s", FilterLiteral::Unit::Duration, 1000},
                             UnitRow{"m", FilterLiteral::Unit::Duration, 60'000},
                             UnitRow{"h", FilterLiteral::Unit::Duration, 3'600'000},
                             UnitRow{"B", FilterLiteral::Unit::Size, 1},
-                            UnitRow{"kB", FilterLiteral::Unit::Size, 1e3},
-                            UnitRow{"MB", FilterLiteral::Unit::Size, 1e6},
-                            UnitRow{"GB", FilterLiteral::Unit::Size, 1e9},
+                            UnitRow{"kB", FilterLiteral::Unit::Size, 1, 3},
+                            UnitRow{"MB", FilterLiteral::Unit::Size, 1, 6},
+                            UnitRow{"GB", FilterLiteral::Unit::Size, 1, 9},
                             UnitRow{"KiB", FilterLiteral::Unit::Size, 1024},
                             UnitRow{"MiB", FilterLiteral::Unit::Size, 1048576},
                             UnitRow{"GiB", FilterLiteral::Unit::Size, 1073741824}};
 
 constexpr std::array<std::string_view, 7> kOperatorTexts{":", "!=", "<", "<=", ">", ">=", "~"};
-constexpr int kMostFraction = 9;
+constexpr std::string_view kDecimalDigits = "0123456789";
 
-// "*" stands for any characters. Greedy with one place to go back to, so the time is bounded by the product of lengths.
-bool matchesPattern(std::string_view text, std::string_view pattern) {
-    std::size_t at = 0;
-    std::size_t in = 0;
-    std::size_t starIn = std::string_view::npos;
-    std::size_t starAt = 0;
-    while (at < text.size()) {
-        if (in < pattern.size() && pattern[in] == '*') {
-            starIn = in++;
-            starAt = at;
-        } else if (in < pattern.size() && pattern[in] == text[at]) {
-            ++in;
-            ++at;
-        } else if (starIn != std::string_view::npos) {
-            in = starIn + 1;
-            at = ++starAt;
-        } else {
-            return false;
-        }
-    }
-    return pattern.find_first_not_of('*', in) == std::string_view::npos;
-}
+// How a value stands to a literal. Unordered: they differ, and neither is less. Nothing: it cannot be told.
+using ValueOrder = std::optional<std::partial_ordering>;
 
-bool equalsText(std::string_view text, const FilterLiteral& literal) {
-    return literal.isQuoted ? text == literal.text : matchesPattern(text, literal.text);
-}
-
-// Digits with at most one dot; floating std::from_chars is missing on one platform.
-std::optional<double> decimalOf(std::string_view digits) {
-    const bool isNegative = digits.starts_with('-');
-    digits.remove_prefix(isNegative ? 1 : 0);
-    double value = 0;
-    double scale = 0;
-    bool hasDigit = false;
-    for (const char c : digits) {
-        if (c == '.' && scale == 0 && hasDigit) {
-            scale = 1;
-        } else if (c >= '0' && c <= '9') {
-            value = value * 10 + (c - '0');
-            scale *= 10;
-            hasDigit = true;
-        } else {
-            return std::nullopt;
-        }
-    }
-    const bool isWhole = hasDigit && digits.back() != '.' && digits.size() < 300;
-    return isWhole ? std::optional((isNegative ? -value : value) / (scale == 0 ? 1 : scale)) : std::nullopt;
-}
-
-template <typename Number>
-bool inRelation(FilterOperator op, Number left, Number right) {
+bool inRelation(FilterOperator op, std::partial_ordering order) {
     switch (op) {
         case FilterOperator::Equal:
-            return left == right;
+            return std::is_eq(order);
         case FilterOperator::NotEqual:
-            return left != right;
+            return std::is_neq(order);
         case FilterOperator::Less:
-            return left < right;
+            return std::is_lt(order);
         case FilterOperator::LessOrEqual:
-            return left <= right;
+            return std::is_lteq(order);
         case FilterOperator::Greater:
-            return left > right;
+            return std::is_gt(order);
         case FilterOperator::GreaterOrEqual:
-            return left >= right;
+            return std::is_gteq(order);
         case FilterOperator::Contains:
             break;
     }
     return false;
 }
 
-// Of labels and other texts; order among them means nothing.
-bool textRelation(FilterOperator op, bool isEqual) {
-    return (op == FilterOperator::Equal && isEqual) || (op == FilterOperator::NotEqual && !isEqual);
+ValueOrder equalIf(bool isEqual) {
+    if (isEqual) {
+        return std::partial_ordering::equivalent;
+    }
+    return std::partial_ordering::unordered;
 }
 
-bool numberCompares(const FilterValue& value, FilterOperator op, const FilterLiteral& literal) {
+ValueOrder epochOrder(std::int64_t ms, bool isOfField, const FilterLiteral& literal) {
+    if (!literal.time || (isOfField && ms > 0 && !isPlausibleEpochMs(ms))) {
+        return std::nullopt;
+    }
+    return literal.time->compare(ms, literal.zone) <=> 0;
+}
+
+// The literal is a number or a time.
+ValueOrder exactOrder(const ExactNumber& number, const FilterLiteral& literal) {
+    constexpr double kMaxEpochMs = 1e18;
+    if (literal.exact) {
+        return number.compare(*literal.exact);
+    }
+    const double ms = std::clamp(number.nearestDouble(), -kMaxEpochMs, kMaxEpochMs);
+    if (ms > 0 && ms < 1) {
+        return std::nullopt;
+    }
+    return epochOrder(static_cast<std::int64_t>(std::floor(ms)), true, literal);
+}
+
+ValueOrder numberOrder(const FilterValue& value, const FilterLiteral& literal) {
     const auto* whole = std::get_if<std::int64_t>(&value.value);
-    if (op == FilterOperator::Contains) {
-        return containsIgnoringCase(
-            value.label.empty() && whole != nullptr ? std::to_string(*whole) : std::string(value.label), literal.text);
+    if (whole != nullptr && literal.integer) {
+        return *whole <=> *literal.integer;
     }
     if (whole != nullptr && literal.time) {
-        return inRelation(op, literal.time->compare(*whole, literal.zone), 0);
+        return epochOrder(*whole, value.isOfField, literal);
     }
-    if (whole != nullptr && literal.integer) {
-        return inRelation(op, *whole, *literal.integer);
+    if (const auto* real = std::get_if<double>(&value.value); real != nullptr && literal.number) {
+        return *real <=> *literal.number;
     }
-    if (literal.number) {
-        return inRelation(op, whole != nullptr ? static_cast<double>(*whole) : std::get<double>(value.value),
-                          *literal.number);
+    if (!literal.exact && !literal.time) {
+        return equalIf(literal.pattern.matches(writtenValue(value)) ||
+                       (!value.label.empty() && equalIgnoringCase(value.label, literal.text)));
     }
-    return textRelation(op, !value.label.empty() && equalIgnoringCase(value.label, literal.text));
+    return ExactNumber::parse(writtenValue(value)).and_then([&literal](const ExactNumber& number) {
+        return exactOrder(number, literal);
+    });
 }
 
-// Below, at or above 0, without rounding. Both are as decimalOf() takes them.
-int compareDecimals(std::string_view left, std::string_view right) {
-    struct Parts {
-        int sign = 1;
-        std::string_view whole;     // without leading zeros
-        std::string_view fraction;  // without trailing zeros
-    };
-    const auto split = [](std::string_view text) {
-        Parts parts;
-        parts.sign = text.starts_with('-') ? -1 : 1;
-        text.remove_prefix(std::min(text.find_first_not_of("-0"), text.size()));
-        parts.whole = text.substr(0, text.find('.'));
-        parts.fraction = text.substr(std::min(parts.whole.size() + 1, text.size()));
-        parts.fraction = parts.fraction.substr(0, parts.fraction.find_last_not_of('0') + 1);
-        if (parts.whole.empty() && parts.fraction.empty()) {
-            parts.sign = 0;
-        }
-        return parts;
-    };
-    const Parts a = split(left);
-    const Parts b = split(right);
-    if (a.sign != b.sign) {
-        return a.sign - b.sign;
-    }
-    const auto magnitude = [](const Parts& parts) {
-        return std::tuple(parts.whole.size(), parts.whole, parts.fraction);
-    };
-    if (magnitude(a) == magnitude(b)) {
-        return 0;
-    }
-    return magnitude(a) < magnitude(b) ? -a.sign : a.sign;
+// Such as 007 or +4930: another spelling of its number would be another code.
+bool looksLikeCode(std::string_view text) {
+    return text.starts_with('+') || (text.size() > 1 && text.starts_with('0') && kDecimalDigits.contains(text[1]));
 }
 
-bool areDecimals(std::string_view text, const FilterLiteral& literal) {
-    return literal.number && literal.unit == FilterLiteral::Unit::None && decimalOf(text);
+ValueOrder writtenTimeOrder(const WrittenTime& time, const FilterLiteral& literal) {
+    if (time.isOfAnyDay && literal.time && literal.time->isOfAnyDay) {
+        return literal.time->compare(time.fromMs) <=> 0;
+    }
+    if (!time.isOfAnyDay && literal.time) {
+        return epochOrder(time.fromMs, false, literal);
+    }
+    if (!time.isOfAnyDay && literal.integer && isPlausibleEpochMs(*literal.integer)) {
+        return time.fromMs <=> *literal.integer;
+    }
+    return std::nullopt;
 }
 
-// Payloads have times, decimals and 64-bit numbers as text.
-bool orderedTextCompares(std::string_view text, FilterOperator op, const FilterLiteral& literal) {
-    if (const auto time = literal.time ? readTime(text) : std::nullopt) {
-        return numberCompares({time->fromMs, {}}, op, literal);
+// Of a text that is compared with a number or a time. Nothing also for one that has digits in an unknown notation.
+ValueOrder storedAsTextOrder(std::string_view text, const FilterLiteral& literal) {
+    if (const auto number = ExactNumber::parse(text)) {
+        return exactOrder(*number, literal);
     }
-    if (areDecimals(text, literal)) {
-        return inRelation(op, compareDecimals(text, literal.text), 0);
+    // The zone of a time such as 10:41+01:00 is not that of the text.
+    const bool hasOwnZone = literal.time && literal.time->isOfAnyDay && !readTime(literal.text);
+    if (const auto time = hasOwnZone ? readTime(text) : readTime(text, literal.zone)) {
+        return writtenTimeOrder(*time, literal);
     }
-    if (const auto integer = parseInteger<std::int64_t>(text)) {
-        return numberCompares({*integer, {}}, op, literal);
+    if (literal.exact && (text == "Infinity" || text == "-Infinity")) {
+        return static_cast<int>(text == "Infinity") <=> static_cast<int>(text == "-Infinity");
     }
-    const auto decimal = decimalOf(text);
-    return decimal && numberCompares({*decimal, {}}, op, literal);
+    if (text.find_first_of(kDecimalDigits) == std::string_view::npos) {
+        return std::partial_ordering::unordered;
+    }
+    return std::nullopt;
+}
+
+ValueOrder textOrder(const FilterValue& value, std::string_view text, FilterOperator op, const FilterLiteral& literal) {
+    const bool hasOrder = literal.exact || literal.time;
+    if (op != FilterOperator::Equal && op != FilterOperator::NotEqual && hasOrder) {
+        return storedAsTextOrder(text, literal);
+    }
+    if (literal.pattern.matches(text) || (!value.label.empty() && equalIgnoringCase(value.label, literal.text))) {
+        return std::partial_ordering::equivalent;
+    }
+    if (!value.isOfField || !hasOrder || (literal.exact && (looksLikeCode(text) || looksLikeCode(literal.text)))) {
+        return std::partial_ordering::unordered;
+    }
+    // "A1" plainly is not 5, but "21.09.2026" may be a date.
+    const ValueOrder order = storedAsTextOrder(text, literal);
+    if (literal.time) {
+        return order;
+    }
+    return order.value_or(std::partial_ordering::unordered);
+}
+
+bool hasWord(const FilterValue& value, const SearchedWord& word) {
+    if (const auto* text = std::get_if<std::string_view>(&value.value)) {
+        return word.isIn(*text) || word.isIn(value.label);
+    }
+    return word.isIn(value.label) || (value.label.empty() && word.isIn(writtenValue(value)));
+}
+
+ValueOrder valueOrder(const FilterValue& value, FilterOperator op, const FilterLiteral& literal) {
+    if (const auto* text = std::get_if<std::string_view>(&value.value)) {
+        return textOrder(value, *text, op, literal);
+    }
+    if (std::holds_alternative<FilterValue::Structure>(value.value)) {
+        return std::partial_ordering::unordered;
+    }
+    if (const bool isFlag = std::holds_alternative<bool>(value.value);
+        isFlag || std::holds_alternative<std::nullptr_t>(value.value)) {
+        return equalIf((isFlag || !literal.isQuoted) && equalIgnoringCase(literal.text, writtenValue(value)));
+    }
+    return numberOrder(value, literal);
+}
+
+// Such as 10:41+01:00, which is that time of any day in its own zone.
+void readZonedClockTime(FilterLiteral& literal) {
+    const auto clock = readTime(literal.text.substr(0, literal.text.find_first_of("Zz+- ")));
+    const auto moment = readTime("1970-01-01T" + literal.text);
+    if (clock && moment) {
+        literal.time = clock;
+        literal.zone = [ahead = clock->fromMs - moment->fromMs](std::int64_t /*timeMs*/) { return ahead; };
+    }
+}
+
+FilterOutcome matchIf(bool holds) {
+    if (holds) {
+        return FilterOutcome::Match;
+    }
+    return FilterOutcome::Miss;
 }
 
 std::unexpected<Error> invalid(std::string_view name, std::string_view text, std::string expected,
@@ -238,49 +255,76 @@ FilterLiteral FilterLiteral::make(std::string_view text, bool isQuoted, const Zo
     literal.text = text;
     literal.isQuoted = isQuoted;
     literal.time = readTime(text, zone);
-    literal.zone = literal.time ? zone : ZoneOffset();
-    const std::size_t unitBegin = std::min(text.find_first_not_of("-.0123456789"), text.size());
+    literal.zone = zone;
+    if (!literal.time) {
+        readZonedClockTime(literal);
+    }
+    literal.pattern = TextPattern(text, !isQuoted);
+    literal.word = SearchedWord(text);
+    const std::size_t unitBegin = text.find_last_of(kDecimalDigits) + 1;
     const auto unit = std::ranges::find_if(
         kUnits, [&](const UnitRow& row) { return equalIgnoringCase(row.name, text.substr(unitBegin)); });
-    const auto decimal = decimalOf(text.substr(0, unitBegin));
-    if (isQuoted || unit == kUnits.end() || !decimal) {
+    const auto number = ExactNumber::parse(text.substr(0, unitBegin));
+    if (isQuoted || unit == kUnits.end() || !number) {
         return literal;
     }
     literal.unit = unit->unit;
-    literal.number = *decimal * unit->factor;
-    if (unit->unit == Unit::None) {
-        literal.integer = parseInteger<std::int64_t>(text);
-    } else if (std::abs(*literal.number) < std::pow(10.0, 2 * kMostFraction) &&
-               std::trunc(*literal.number) == *literal.number) {
-        literal.integer = static_cast<std::int64_t>(*literal.number);
-    }
+    literal.exact = number->scaled(unit->factor, unit->exponent);
+    literal.number = literal.exact->nearestDouble();
+    literal.integer = literal.exact->toInt64();
     return literal;
 }
 
-bool compares(const FilterValue& value, FilterOperator op, const FilterLiteral& literal) {
-    if (std::holds_alternative<std::monostate>(value.value)) {
-        return op == FilterOperator::NotEqual;
+std::string writtenValue(const FilterValue& value) {
+    if (const auto* text = std::get_if<std::string_view>(&value.value)) {
+        return std::string(*text);
+    }
+    if (const auto* whole = std::get_if<std::int64_t>(&value.value)) {
+        return std::to_string(*whole);
+    }
+    if (const auto* real = std::get_if<double>(&value.value)) {
+        return fmt::format("{}", *real);
+    }
+    if (const auto* decimal = std::get_if<FilterValue::Decimal>(&value.value)) {
+        return std::string(decimal->text);
+    }
+    if (const auto* flag = std::get_if<bool>(&value.value)) {
+        return fmt::format("{}", *flag);
     }
     if (std::holds_alternative<std::nullptr_t>(value.value)) {
-        return textRelation(op, !literal.isQuoted && equalIgnoringCase(literal.text, "null"));
+        return "null";
     }
-    if (const bool* flag = std::get_if<bool>(&value.value)) {
-        return textRelation(op, equalIgnoringCase(literal.text, *flag ? "true" : "false"));
+    return {};
+}
+
+FilterOutcome compareValue(const FilterValue& value, FilterOperator op, const FilterLiteral& literal) {
+    if ((value.isInside && op != FilterOperator::Contains) || std::holds_alternative<FilterValue::Array>(value.value) ||
+        std::holds_alternative<FilterValue::NoValue>(value.value)) {
+        return FilterOutcome::Miss;
     }
-    if (const auto* text = std::get_if<std::string_view>(&value.value)) {
-        if (op == FilterOperator::Contains) {
-            return containsIgnoringCase(*text, literal.text) || containsIgnoringCase(value.label, literal.text);
-        }
-        // Without a point it may be a code, in which leading zeros count.
-        const bool isDecimal =
-            value.mayBeDecimal && text->find('.') != std::string_view::npos && areDecimals(*text, literal);
-        if (isDecimal || (op != FilterOperator::Equal && op != FilterOperator::NotEqual)) {
-            return orderedTextCompares(*text, op, literal);
-        }
-        return textRelation(op, equalsText(*text, literal) ||
-                                    (!value.label.empty() && equalIgnoringCase(value.label, literal.text)));
+    if (std::holds_alternative<FilterValue::Unreadable>(value.value)) {
+        return FilterOutcome::Unknown;
     }
-    return numberCompares(value, op, literal);
+    if (op == FilterOperator::Contains) {
+        return matchIf(hasWord(value, literal.word));
+    }
+    if (const ValueOrder order = valueOrder(value, op, literal)) {
+        return matchIf(inRelation(op, *order));
+    }
+    return FilterOutcome::Unknown;
+}
+
+std::string incomparableReason(const FilterValue& value, const FilterLiteral& literal) {
+    if (const auto* unreadable = std::get_if<FilterValue::Unreadable>(&value.value)) {
+        return std::string(unreadable->reason);
+    }
+    if (std::holds_alternative<std::string_view>(value.value)) {
+        return fmt::format("its text cannot be compared with {}", literal.text);
+    }
+    if (literal.time) {
+        return fmt::format("{:.40} is not a time in milliseconds since 1970", writtenValue(value));
+    }
+    return "its exponent is too large";
 }
 
 Result<FilterLiteral> literalFor(FilterLiteral literal, FilterKind kind, std::string_view name,

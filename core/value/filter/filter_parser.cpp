@@ -1,9 +1,8 @@
 #include "core/value/filter/filter_parser.h"
 
-#include "core/base/strings/nearest_name.h"
 #include "core/schema/overlays/field_meaning.h"
-#include "core/value/filter/field_names.h"
 #include "core/value/filter/filter_syntax.h"
+#include "core/value/filter/path_schema.h"
 
 #include <algorithm>
 #include <array>
@@ -30,6 +29,7 @@ constexpr std::array kOperators{
 
 constexpr std::string_view kAndSign = "&&";
 constexpr std::string_view kOrSign = "||";
+constexpr std::string_view kUnknownKeyword = "unknown";
 
 // Wireshark's operators. Those without `op` compare in another way than ours, or have no counterpart.
 struct WordOperator {
@@ -63,9 +63,8 @@ bool isScoped(std::string_view name) {
     return name.starts_with("request.") || name.starts_with("response.") || name.starts_with("header.");
 }
 
-// The path that `text` starts with, quoted names included, if an operator follows it. Without one, value."a b" is two
-// texts to search for.
-std::optional<std::string_view> comparedPath(std::string_view text) {
+// The path that `text` starts with, quoted names included.
+std::optional<std::string_view> leadingPath(std::string_view text) {
     std::size_t end = 0;
     constexpr char kNoQuote = 0;
     char quote = kNoQuote;
@@ -79,19 +78,15 @@ std::optional<std::string_view> comparedPath(std::string_view text) {
             }
         } else if (c == '"' || c == '\'') {
             quote = c;
-        } else if (endsWord(c)) {
+        } else if (endsWord(c) || text.substr(end).starts_with(kAndSign) || text.substr(end).starts_with(kOrSign)) {
             break;
         }
     }
     const std::string_view path = text.substr(0, end);
-    if (path.find_first_of("\"'") == std::string_view::npos && beforeConnective(path) != path) {
+    if (!FilterPath::parse(path)) {
         return std::nullopt;
     }
-    text.remove_prefix(path.size());
-    const std::string_view rest(std::ranges::find_if_not(text, isFilterSpace), text.end());
-    const bool isCompared =
-        std::ranges::any_of(kOperators, [rest](const OperatorRow& row) { return rest.starts_with(row.text); });
-    return isCompared && FilterPath::parse(path) ? std::optional(path) : std::nullopt;
+    return path;
 }
 
 // Of IPv4 or IPv6, with a port, or a pattern of one. A word of the letters a to f can only be a part of one.
@@ -109,7 +104,14 @@ FilterNode joined(FilterNode::Kind kind, std::vector<FilterNode> children) {
     }
     FilterNode node;
     node.kind = kind;
-    node.children = std::move(children);
+    // So that needless parentheses change nothing.
+    for (FilterNode& child : children) {
+        if (child.kind == kind) {
+            std::ranges::move(child.children, std::back_inserter(node.children));
+        } else {
+            node.children.push_back(std::move(child));
+        }
+    }
     return node;
 }
 
@@ -223,18 +225,21 @@ Result<FilterNode> FilterParser::readUnary() {
         return expectedAt(m_text, m_at, "at most 64 nested parentheses and negations");
     }
     if (is('-') && m_at + 1 < m_text.size() && !isFilterSpace(m_text[m_at + 1])) {
-        return readNegation(1);
+        return readPrefixed(FilterNode::Kind::Not, 1);
     }
     if (is('!') && !m_text.substr(m_at).starts_with("!=")) {
-        return readNegation(1);
+        return readPrefixed(FilterNode::Kind::Not, 1);
     }
     if (isKeyword("not")) {
-        return readNegation(3);
+        return readPrefixed(FilterNode::Kind::Not, 3);
+    }
+    if (isKeyword(kUnknownKeyword) && m_text.substr(m_at + kUnknownKeyword.size()).starts_with('(')) {
+        return readPrefixed(FilterNode::Kind::Unknown, kUnknownKeyword.size());
     }
     return is('(') ? readParentheses() : readTest();
 }
 
-Result<FilterNode> FilterParser::readNegation(std::size_t signSize) {
+Result<FilterNode> FilterParser::readPrefixed(FilterNode::Kind kind, std::size_t signSize) {
     m_at += signSize;
     ++m_depth;
     auto child = readUnary();
@@ -243,7 +248,7 @@ Result<FilterNode> FilterParser::readNegation(std::size_t signSize) {
         return child;
     }
     FilterNode node;
-    node.kind = FilterNode::Kind::Not;
+    node.kind = kind;
     node.children.push_back(std::move(*child));
     return node;
 }
@@ -265,7 +270,7 @@ Result<FilterNode> FilterParser::readTest() {
         return readQuotedTest();
     }
     const std::size_t nameAt = m_at;
-    const std::string_view name = comparedPath(m_text.substr(m_at)).value_or(wordHere());
+    const std::string_view name = leadingPath(m_text.substr(m_at)).value_or(wordHere());
     if (name.empty() || isKeyword("or") || isKeyword("and")) {
         return expectedAt(m_text, m_at, kTestWanted);
     }
@@ -291,7 +296,8 @@ Result<FilterNode> FilterParser::readTest() {
 }
 
 bool FilterParser::isPayloadPath(std::string_view name) const {
-    return (name.starts_with("key.") || name.starts_with("value.")) &&
+    const std::string_view root = name.substr(0, name.find_first_of(".["));
+    return (root == "key" || root == "value") && root != name &&
            (m_vocabulary.hasMessagePaths || m_vocabulary.hasRecordColumns());
 }
 
@@ -331,7 +337,7 @@ Result<FilterNode> FilterParser::readQuotedTest() {
 Result<FilterNode> FilterParser::makeTest(std::string_view name, std::size_t nameAt, std::optional<FilterOperator> op,
                                           std::size_t operatorAt) {
     FilterNode node;
-    const bool isName = op || m_vocabulary.columnIndex(name) || isScoped(name);
+    const bool isName = op || isComparable(name);
     if (!isName) {
         node.kind = FilterNode::Kind::AnyText;
         node.test.literal = FilterLiteral::make(name, false);
@@ -343,6 +349,8 @@ Result<FilterNode> FilterParser::makeTest(std::string_view name, std::size_t nam
     }
     node.test = std::move(*test);
     node.test.op = op;
+    node.test.name = name;
+    node.test.number = m_tests++;
     if (!op) {
         // A blank after a name asks for an operator or for the next test.
         m_slot = m_at < m_text.size() ? FilterSlot{FilterSlot::Kind::Operator, operatorAt, name} : m_slot;
@@ -367,12 +375,15 @@ Result<FilterTest> FilterParser::namedTest(std::string_view name, std::size_t na
     FilterTest test;
     test.column = m_vocabulary.columnIndex(name);
     if (test.column) {
+        test.isOfNames = m_vocabulary.columns[*test.column].hasNames;
         return test;
     }
-    if (isPayloadPath(name) || (m_vocabulary.hasExchangePaths ? isScoped(name) : m_vocabulary.hasMessagePaths)) {
+    if (isPayloadPath(name) || (m_vocabulary.hasExchangePaths && isScoped(name))) {
         return pathTest(name, nameAt);
     }
-    return unknownName(name, nameAt);
+    std::vector<std::string> names;
+    std::ranges::transform(m_vocabulary.columns, std::back_inserter(names), &FilterColumn::name);
+    return placed(unknownFieldError(std::string(name), names), nameAt, name.size());
 }
 
 Result<FilterTest> FilterParser::pathTest(std::string_view name, std::size_t nameAt) const {
@@ -383,28 +394,17 @@ Result<FilterTest> FilterParser::pathTest(std::string_view name, std::size_t nam
         return placed(path.error(), nameAt + where.offset, where.length);
     }
     test.path = std::move(*path);
-    // Without a prefix any message may be meant, records too.
-    const bool isChecked = m_vocabulary.registry != nullptr && test.path.scope != PathScope::Message;
-    if (isChecked && fieldNamed(*m_vocabulary.registry, test.path.scope, test.path.schemaPath()) == nullptr) {
-        return unknownName(name, nameAt);
+    Result<PathSchema> place;
+    if (test.path.scope == PathScope::Message && m_vocabulary.checkRecordPath) {
+        place = m_vocabulary.checkRecordPath(test.path).transform([] { return PathSchema(); });
+    } else if (test.path.scope != PathScope::Message && m_vocabulary.registry != nullptr) {
+        place = checkPath(scopeSchema(*m_vocabulary.registry, test.path.scope), test.path);
     }
+    if (!place) {
+        return placed(place.error(), nameAt, name.size());
+    }
+    test.field = place->field;
     return test;
-}
-
-std::unexpected<Error> FilterParser::unknownName(std::string_view name, std::size_t nameAt) const {
-    std::vector<std::string> names;
-    const auto path = isScoped(name) ? FilterPath::parse(name) : Result<FilterPath>(FilterPath());
-    if (m_vocabulary.registry != nullptr && path && !path->steps.empty()) {
-        names = nearbyPaths(*m_vocabulary.registry, *path);
-    } else {
-        std::ranges::transform(m_vocabulary.columns, std::back_inserter(names), &FilterColumn::name);
-    }
-    const std::string nearest = nearestName(name, names);
-    return placed({MessageId::UnknownField,
-                   {std::string(name), nearest.empty() ? "" : "; nearest: " + nearest},
-                   std::nullopt,
-                   {}},
-                  nameAt, name.size());
 }
 
 Result<FilterLiteral> FilterParser::readValue(std::string_view name, const FilterTest& test) {
@@ -457,10 +457,7 @@ Result<FilterLiteral> FilterParser::checkedValue(FilterLiteral literal, std::str
                                                                           : FilterKind::Integer;
         return literalFor(std::move(literal), kind, name, nullptr);
     }
-    const FieldSpec* field = m_vocabulary.registry != nullptr && test.path.scope != PathScope::Message
-                                 ? fieldNamed(*m_vocabulary.registry, test.path.scope, test.path.schemaPath())
-                                 : nullptr;
-    if (field != nullptr && field->meaning != nullptr && field->meaning->isErrorCode) {
+    if (test.field != nullptr && test.field->meaning != nullptr && test.field->meaning->isErrorCode) {
         return literalFor(std::move(literal), FilterKind::ErrorCode, name, m_vocabulary.registry);
     }
     return literal;

@@ -19,7 +19,7 @@ struct FilterSlot {
 
 // Reads one filter by recursive descent:
 //   filter = [ or ]    or = and *( "or" and )    and = unary *( [ "and" ] unary )
-//   unary  = ( "not" | "-" ) unary | "(" or ")" | test
+//   unary  = ( "not" | "-" ) unary | [ "unknown" ] "(" or ")" | test
 //   test   = name operator value | name | word | quoted
 // "&&", "||" and "!" stand for the keywords too.
 // Borrows the text and the vocabulary.
@@ -36,7 +36,7 @@ private:
     Result<FilterNode> readOr();
     Result<FilterNode> readAnd();
     Result<FilterNode> readUnary();
-    Result<FilterNode> readNegation(std::size_t signSize);
+    Result<FilterNode> readPrefixed(FilterNode::Kind kind, std::size_t signSize);
     Result<FilterNode> readParentheses();
     Result<FilterNode> readTest();
     Result<FilterNode> readQuotedTest();
@@ -59,12 +59,12 @@ private:
     Result<std::optional<FilterOperator>> readWordOperator();
     bool isUnaryHere() const;
     std::optional<FilterOperator> readOperator();
-    std::unexpected<Error> unknownName(std::string_view name, std::size_t nameAt) const;
 
     std::string_view m_text;
     const FilterVocabulary& m_vocabulary;
     std::size_t m_at = 0;
     std::size_t m_depth = 0;
+    std::size_t m_tests = 0;
     FilterSlot m_slot;
 };
 

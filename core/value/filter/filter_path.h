@@ -34,6 +34,7 @@ struct FilterPath {
     std::string toString() const;
     // As schemas name the field: without the scope, "[]" for every element.
     std::string schemaPath() const;
+    bool isOfKey() const { return steps.front().name == "key"; }  // of a path into a record
     bool operator==(const FilterPath&) const = default;
 };
 

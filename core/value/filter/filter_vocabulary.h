@@ -2,8 +2,10 @@
 
 #include "core/base/strings/written_time.h"
 #include "core/schema/schema_registry.h"
+#include "core/value/filter/filter_path.h"
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,10 +27,11 @@ struct FilterColumn {
     std::string name;
     FilterKind kind = FilterKind::Text;
     std::string about;  // one line, for completion
-    // Set: it is a field of the row's records, and this is its column there (FieldSource::hasRecord).
+    // Set: it is a field of the row's records, and this is its column there (FieldSource::visitRecords).
     std::optional<std::size_t> recordColumn = {};
     // Set: its values are IP addresses with a port. This is the column for whoever writes a name instead.
     std::string nameColumn = {};
+    bool hasNames = false;  // such as those of groups: a search without a match offers the nearest one that it met
 };
 
 // The names of one kind of row. `registry` outlives whatever uses the vocabulary.
@@ -37,8 +40,9 @@ struct FilterVocabulary {
     const SchemaRegistry* registry =
         nullptr;                    // names of APIs, errors and fields; null: paths and names are not checked
     bool hasExchangePaths = false;  // request., response. and header. paths
-    bool hasMessagePaths = false;   // paths without such a prefix
+    bool hasMessagePaths = false;   // key. and value. paths
     ZoneOffset zone = {};           // that times without one are written in
+    std::function<Result<void>(const FilterPath&)> checkRecordPath = {};  // empty: a record may have any path
 
     bool hasRecordColumns() const;
     // By name, case ignored.

@@ -8,7 +8,8 @@ namespace {
 bool testsOnlyRecords(const FilterNode& node, const FilterVocabulary& vocabulary) {
     if (node.kind != FilterNode::Kind::Test) {
         const auto isOfRecords = [&](const FilterNode& child) { return testsOnlyRecords(child, vocabulary); };
-        return !node.children.empty() && std::ranges::all_of(node.children, isOfRecords);
+        return node.kind != FilterNode::Kind::Unknown && !node.children.empty() &&
+               std::ranges::all_of(node.children, isOfRecords);
     }
     if (node.test.column) {
         return vocabulary.columns[*node.test.column].recordColumn.has_value();

@@ -16,7 +16,7 @@ bool hasRecordOfGroup(RecordReader& reader, ByteView records, std::string_view g
     BatchIterator entries(records);
     for (BatchEntry entry; entries.next(entry);) {
         for (reader.open(entry); !reader.header().isControl() && reader.next();) {
-            if (isKeyOfGroup(reader.record().key.bytes, group)) {
+            if (groupOfKey(reader.record().key.bytes) == group) {
                 return true;
             }
         }

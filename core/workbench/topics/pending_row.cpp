@@ -26,10 +26,6 @@ std::int32_t nullableSize(const NullableBytes& content) {
     return content.isNull ? -1 : static_cast<std::int32_t>(content.bytes.size());
 }
 
-const NullableBytes& contentOfSide(const RecordView& record, RecordSide side) {
-    return side == RecordSide::Key ? record.key : record.value;
-}
-
 std::size_t previewBytesOf(RecordSide side) {
     return side == RecordSide::Key ? kKeyPreviewBytes : kValuePreviewBytes;
 }
@@ -112,7 +108,7 @@ bool PendingRow::isPlain() const {
 }
 
 bool PendingRow::mayAddWord(RecordSide side, std::string_view word) const {
-    return previewMayAddWord(contentOfSide(*m_record, side), previewBytesOf(side), word);
+    return previewMayAddWord(contentOf(*m_record, side), previewBytesOf(side), word);
 }
 
 void PendingRow::describeSubject() {
@@ -194,7 +190,7 @@ PieceText PendingRow::internalValueText() {
 
 PieceText PendingRow::previewText(const RecordView& record, RecordSide side) {
     if (!m_decoder.mayDecode(record, side) || !m_decoder.decode(record, side, m_payload, false)) {
-        return store(recordPreview(contentOfSide(record, side), previewBytesOf(side)));
+        return store(recordPreview(contentOf(record, side), previewBytesOf(side)));
     }
     if (const Diagnostic* problem = schemaProblemOf(m_payload);
         problem != nullptr && !m_schemaProblem && !m_lookups.isCancelled()) {

@@ -38,10 +38,11 @@ struct TopicRow {
     PieceText member;
     bool isTombstone = false;  // of internal topics, and of others a null value with a key
     bool isFaulty = false;     // the bytes do not fit, in part or as a whole
-    // These three are set for internal topics, with TopicRowOptions::hasInfo.
+    // These four are set for internal topics, with TopicRowOptions::hasInfo.
     bool isOrdinaryCommit = false;  // outside a transaction, and not known to go backwards
     bool isBackwardCommit = false;
-    PieceText info = {};  // what happened, in one line
+    PieceText info = {};         // what happened, in one line
+    PieceText memberNames = {};  // RecordInfo::memberNames
     // Of a commit without members: it is part of the reset whose first record has this offset, if there is one in
     // TopicPiece::resets of this piece or another. -1: of none.
     std::int64_t roundOffset = -1;

@@ -124,6 +124,7 @@ TopicReadingStatus TopicReading::describe() const {
     status.records = m_builder.records();
     status.bytes = m_builder.bytes();
     status.faults = m_builder.faults();
+    status.search = std::make_shared<const SearchTally>(m_builder.scanner().tally());
     status.schemaProblem = m_builder.schemaProblem();
     m_source->tell(status);
     for (TopicPartitionStatus& partition : status.partitions) {

@@ -160,6 +160,9 @@ bool TopicRowBuilder::readRows(TopicBatch& batch, const BatchEntry& entry, const
     batch.records = number;
     const std::vector<Diagnostic> diagnostics = m_entry.takeRemarks();
     batch.isFaulty = batch.isCut || isFaultyEntry(entry, isOpen, diagnostics);
+    if (batch.isFaulty && !batch.isControl) {
+        m_scanner->noteUnread(batch, recordCountOf(entry), diagnostics);
+    }
     m_wasEntryClean = isOpen && !batch.isFaulty && diagnostics.empty();
     const std::int64_t others = offsetsBetween(batch.baseOffset, offsetAfter(batch.lastOffset));
     const bool isCounted = entry.kind == EntryKind::Batch && isOpen && !batch.isFaulty;
@@ -227,6 +230,7 @@ void TopicRowBuilder::skipRow(const TopicBatch& batch, const RecordView& record)
 void TopicRowBuilder::addInfo(TopicRow& row, const TopicBatch& batch, const RecordView& record) {
     const RecordInfo& info = m_info->describe(batch.partition, m_entry.header(), record);
     row.info = m_row->store(info.text);
+    row.memberNames = m_row->store(info.memberNames);
     row.isOrdinaryCommit = info.isOrdinaryCommit;
     row.isBackwardCommit = info.isBackwardCommit;
     row.roundOffset = info.roundOffset;

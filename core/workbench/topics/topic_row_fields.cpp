@@ -1,10 +1,12 @@
 #include "core/workbench/topics/topic_row_fields.h"
 
-#include "core/base/strings/nearest_name.h"
+#include "core/base/hex.h"
+#include "core/exchange/document/path_values.h"
 #include "core/payloads/payload_decoder.h"
 #include "core/records/record_trees.h"
-#include "core/value/filter/path_values.h"
+#include "core/storage/consumer_offsets/group_type.h"
 #include "core/workbench/topics/pending_row.h"
+#include "core/workbench/topics/record_schemas.h"
 
 #include <algorithm>
 #include <array>
@@ -43,6 +45,25 @@ void visitRowType(Fields fields, Visitor visit) {
     }
 }
 
+// Of a text that the key of an internal topic's record gives.
+void visitSubjectText(Fields fields, PieceText TopicRow::*text, Visitor visit) {
+    const TopicRow& row = rowWithSubject(fields);
+    visitPieceText(fields, row.*text, visit);
+    if (row.isFaulty && row.group.size == 0 && fields.context().decodedAs == kOffsetsTopic) {
+        visit({FilterValue::Unreadable{"its key is malformed"}, {}});
+    }
+}
+
+void visitRowMember(Fields fields, Visitor visit) {
+    visitSubjectText(fields, &TopicRow::member, visit);
+    const TopicRow& row = fields.row();
+    for (std::string_view names = fields.piece().text(row.memberNames); !names.empty();) {
+        const std::string_view name = names.substr(0, names.find('\n'));
+        visit({name, {}});
+        names.remove_prefix(std::min(name.size() + 1, names.size()));
+    }
+}
+
 void visitRowAbout(Fields fields, Visitor visit) {
     visitPieceText(fields, fields.rowAfter(&PendingRow::describeKey).about, visit);
 }
@@ -71,11 +92,11 @@ constexpr std::array kRowColumns{
     RowColumn{"type", FilterKind::Text, RowPart::Key, "record type of an internal topic, or of a control record",
               visitRowType},
     RowColumn{"group", FilterKind::Text, RowPart::Key, "group that the record refers to",
-              [](Fields f, Visitor v) { visitPieceText(f, rowWithSubject(f).group, v); }},
+              [](Fields f, Visitor v) { visitSubjectText(f, &TopicRow::group, v); }},
     RowColumn{"topic", FilterKind::Text, RowPart::Key, "topic that the record refers to",
               [](Fields f, Visitor v) { f.visitTopics(v); }},
-    RowColumn{"member", FilterKind::Text, RowPart::Key, "member that the record refers to",
-              [](Fields f, Visitor v) { visitPieceText(f, rowWithSubject(f).member, v); }},
+    RowColumn{"member", FilterKind::Text, RowPart::Key,
+              "member that the record refers to: its ID, client ID, instance ID or host", visitRowMember},
     RowColumn{"about", FilterKind::Text, RowPart::Key, "summary of the key", visitRowAbout},
     RowColumn{"says", FilterKind::Text, RowPart::Value, "start of the value", visitRowSays},
     RowColumn{"tombstone", FilterKind::Flag, RowPart::Key, "the record deletes its key",
@@ -140,22 +161,6 @@ bool visitTopicsBelow(const NodeRef& node, const TopicNameOf& nameOf, Visitor vi
     return false;
 }
 
-bool isOfRecord(const FilterPath& path) {
-    return path.scope == PathScope::Message && path.steps.size() > 1 &&
-           (path.steps.front().name == "key" || path.steps.front().name == "value");
-}
-
-// The first test of a path that no record can have.
-const FilterPath* wrongPath(const FilterNode& node) {
-    for (const FilterNode& child : node.children) {
-        if (const FilterPath* wrong = wrongPath(child)) {
-            return wrong;
-        }
-    }
-    const bool isPath = node.kind == FilterNode::Kind::Test && !node.test.column;
-    return isPath && !isOfRecord(node.test.path) ? &node.test.path : nullptr;
-}
-
 int rowTestCost(const FilterNode& node) {
     RowPart part = RowPart::Value;
     if (node.kind == FilterNode::Kind::Test && node.test.column) {
@@ -174,28 +179,21 @@ FilterVocabulary topicRowVocabulary(const ZoneOffset& zone) {
     for (const RowColumn& column : kRowColumns) {
         vocabulary.columns.push_back({column.name, column.kind, column.about});
     }
+    for (const char* name : {"type", "group", "topic", "member"}) {
+        vocabulary.columns[*vocabulary.columnIndex(name)].hasNames = true;
+    }
     vocabulary.hasMessagePaths = true;
     return vocabulary;
 }
 
 Result<Filter> parseRowFilter(std::string_view text, const TopicRowContext& context) {
-    auto filter = Filter::parse(text, topicRowVocabulary(context.zone));
-    const FilterPath* wrong = filter && filter->root() != nullptr ? wrongPath(*filter->root()) : nullptr;
-    if (wrong == nullptr) {
-        if (filter) {
-            filter->orderTests(rowTestCost);
-        }
-        return filter;
+    FilterVocabulary vocabulary = topicRowVocabulary(context.zone);
+    vocabulary.checkRecordPath = [&context](const FilterPath& path) { return checkRecordPath(context, path); };
+    auto filter = Filter::parse(text, vocabulary);
+    if (filter) {
+        filter->orderTests(rowTestCost);
     }
-    const std::string name = wrong->toString();
-    std::vector<std::string> names;
-    std::ranges::transform(kRowColumns, std::back_inserter(names), &RowColumn::name);
-    const std::string nearest = nearestName(name, names);
-    const std::size_t at = text.find(name);
-    return std::unexpected(Error{MessageId::UnknownField,
-                                 {name, nearest.empty() ? "" : "; nearest: " + nearest},
-                                 ByteSpan{BufferId::Main, at == std::string_view::npos ? 0 : at, name.size()},
-                                 {}});
+    return filter;
 }
 
 std::string bareColumnOf(const Filter& filter) {
@@ -215,6 +213,7 @@ std::string bareColumnOf(const Filter& filter) {
 TopicRowFields::TopicRowFields(TopicRowContext context)
     : m_context(std::move(context))
     , m_reader(*m_context.registry)
+    , m_opener(*m_context.registry, {}, m_context.limits)
     , m_topic(m_reader.topic(m_context.decodedAs))
     , m_cursor(m_context.limits)
     , m_payloads(std::make_unique<PayloadDecoder>(m_context.payloads, m_context.topic, m_context.limits)) {
@@ -265,7 +264,6 @@ RecordContent TopicRowFields::content() const {
 
 // The reading counts a payload that the filter could not read whole, whether it matches or not.
 void TopicRowFields::notePayloadProblems() const {
-    m_lackedSchema = m_lackedSchema || payloads().lackedSchema();
     if (payloads().takeHadDiagnostics()) {
         rowAfter(&PendingRow::describeAll);
     }
@@ -281,7 +279,7 @@ void TopicRowFields::visitColumn(std::size_t column, const FieldVisitor& visit) 
     kRowColumns.at(column).visit(*this, visit);
 }
 
-void TopicRowFields::visitTexts(std::span<const std::size_t> columns, std::string_view word,
+void TopicRowFields::visitTexts(std::span<const std::size_t> columns, const FilterLiteral& word,
                                 const FieldVisitor& visit) const {
     if (m_topic != nullptr || m_batch->isControl) {
         // The last column, `text`, only repeats others.
@@ -293,10 +291,10 @@ void TopicRowFields::visitTexts(std::span<const std::size_t> columns, std::strin
     const bool hasEnough = parts.visitKey(visit) || parts.visitValue(visit) ||
                            (parts.headersMayContain(word) && parts.visitHeaders(visit));
     notePayloadProblems();
-    if (!hasEnough && (!isPlain || m_pending->mayAddWord(RecordSide::Key, word))) {
+    if (!hasEnough && (!isPlain || m_pending->mayAddWord(RecordSide::Key, word.text))) {
         visitRowAbout(*this, visit);
     }
-    if (!hasEnough && (!isPlain || m_pending->mayAddWord(RecordSide::Value, word))) {
+    if (!hasEnough && (!isPlain || m_pending->mayAddWord(RecordSide::Value, word.text))) {
         visitRowSays(*this, visit);
     }
 }
@@ -309,16 +307,23 @@ const FlatRecordText* TopicRowFields::flatRecord() const {
     return view != nullptr && m_flat->read(*view) ? m_flat.get() : nullptr;
 }
 
-NodeRef TopicRowFields::fieldsOf(bool isKey) const {
-    const RecordView* view = m_topic != nullptr ? record() : nullptr;
-    if (view == nullptr || m_batch->isControl) {
+NodeRef TopicRowFields::fieldsOf(RecordSide side, const FieldVisitor& visit) const {
+    if (m_topic == nullptr || m_batch->isControl) {
         return {};
     }
-    const TopicRecord read = m_reader.read(*m_topic, view->key, view->value);
-    const TopicRecordPart& part = isKey ? read.key : read.value;
-    const NullableBytes& content = isKey ? view->key : view->value;
+    if (const std::string_view reason = content().unreadableReason(side); !reason.empty()) {
+        visit({FilterValue::Unreadable{reason}, {}});
+        return {};
+    }
+    const RecordView& view = *record();
+    const TopicRecord read = m_reader.read(*m_topic, view.key, view.value);
+    const TopicRecordPart& part = side == RecordSide::Key ? read.key : read.value;
+    const NullableBytes& content = contentOf(view, side);
     if (content.isNull || part.layout == nullptr) {
         rowAfter(&PendingRow::describeSubject);  // so that the reading counts it, if it is malformed
+        if (!content.isNull && !read.remarks.empty()) {
+            visit({FilterValue::Unreadable{read.remarks.front().text()}, {}});
+        }
         return {};
     }
     const auto bytes = std::make_shared<const ByteBuffer>(content.bytes.begin(), content.bytes.end());
@@ -338,8 +343,8 @@ void TopicRowFields::visitTopics(const FieldVisitor& visit) const {
         }
         return;
     }
-    for (const bool isKey : {true, false}) {
-        if (const NodeRef fields = fieldsOf(isKey);
+    for (const RecordSide side : kRecordSides) {
+        if (const NodeRef fields = fieldsOf(side, visit);
             fields.isValid() && visitTopicsBelow(fields, m_context.nameOf, visit)) {
             return;
         }
@@ -347,27 +352,32 @@ void TopicRowFields::visitTopics(const FieldVisitor& visit) const {
 }
 
 bool TopicRowFields::mayPass(const FilterTest& test) const {
-    return m_topic != nullptr || !isOfRecord(test.path) || content().mayPass(test);
+    return m_topic != nullptr || content().mayPass(test);
 }
 
 void TopicRowFields::visitPath(const FilterPath& path, const FieldVisitor& visit) const {
-    if (!isOfRecord(path)) {
-        return;
-    }
-    const bool isKey = path.steps.front().name == "key";
-    if (const FlatRecordText* flat = flatRecord()) {
-        const auto visitField = [&](const LeafValue& leaf) {
-            return path.steps.size() == 2 && leaf.field->spec->jsonName == path.steps.back().name &&
-                   visitLeaf(leaf, m_context.registry, visit);
-        };
-        flat->visitFields(isKey, std::cref(visitField));
-    } else if (const NodeRef fields = fieldsOf(isKey); fields.isValid()) {
-        FilterPath inner = path;
-        inner.steps.erase(inner.steps.begin());
-        visitPathValues(fields, inner, m_context.registry, visit);
-    } else {
+    const PathSteps steps = PathSteps(path.steps).subspan(1);
+    if (m_topic == nullptr) {
         content().visitPath(path, visit);
         notePayloadProblems();
+    } else if (const FlatRecordText* flat = flatRecord()) {
+        const auto visitField = [&](const LeafValue& leaf) {
+            const auto rest = stepsInField(steps, leaf.field->spec->jsonName);
+            return rest && rest->empty() && visitLeaf(leaf, m_context.registry, visit);
+        };
+        flat->visitFields(path.isOfKey(), std::cref(visitField));
+    } else if (const NodeRef fields = fieldsOf(sideOf(path), visit); fields.isValid()) {
+        visitPathValues(fields, steps, {&m_opener, {}}, visit);
+    } else if (steps.size() == 1 && steps.front().name == "_raw") {
+        visitRawBytes(sideOf(path), visit);
+    }
+}
+
+void TopicRowFields::visitRawBytes(RecordSide side, const FieldVisitor& visit) const {
+    const RecordView* view = m_batch->isControl ? nullptr : record();
+    if (view != nullptr && !contentOf(*view, side).isNull &&
+        !m_reader.mayHideSecrets(m_reader.read(*m_topic, view->key, view->value))) {
+        visit({std::string_view(toHex(contentOf(*view, side).bytes)), {}});
     }
 }
 

@@ -1,11 +1,12 @@
 #pragma once
 
 #include "core/base/cancel_token.h"
+#include "core/exchange/document/nested_opener.h"
 #include "core/payloads/record_content.h"
 #include "core/storage/history/record_phrase.h"
 #include "core/storage/layouts/topic_record_reader.h"
 #include "core/value/filter/field_source.h"
-#include "core/value/filter/filter.h"
+#include "core/value/filter/search_tally.h"
 #include "core/value/node_ref.h"
 #include "core/workbench/topics/topic_record_cursor.h"
 
@@ -38,7 +39,7 @@ struct TopicRowContext {
 FilterVocabulary topicRowVocabulary(const ZoneOffset& zone = {});
 
 // A filter over such columns, with its cheap tests first. Errors: as Filter::parse, and UnknownField for a path that
-// begins with neither key nor value.
+// no record of an internal topic can have, or that a selected and cached schema lacks.
 Result<Filter> parseRowFilter(std::string_view text, const TopicRowContext& context);
 
 // A word that stands alone in the filter and names a column, so that it is not searched for; empty: there is none.
@@ -59,7 +60,7 @@ public:
     void setRow(PendingRow& row);
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override;
     void visitPath(const FilterPath& path, const FieldVisitor& visit) const override;
-    void visitTexts(std::span<const std::size_t> columns, std::string_view word,
+    void visitTexts(std::span<const std::size_t> columns, const FilterLiteral& word,
                     const FieldVisitor& visit) const override;
     bool mayPass(const FilterTest& test) const override;
 
@@ -67,6 +68,7 @@ public:
     const TopicPiece& piece() const { return *m_piece; }
     const TopicBatch& batch() const { return *m_batch; }
     const TopicRow& row() const { return *m_row; }
+    RowPosition place() const { return {m_batch->partition, m_row->offset}; }
     // The row, after the given function has completed a part of a pending one.
     const TopicRow& rowAfter(void (PendingRow::*describe)()) const;
     const RecordView* record() const;  // null: not there any more
@@ -75,18 +77,19 @@ public:
     // Those that key and value of an internal topic's record name, by name or by a known id.
     void visitTopics(const FieldVisitor& visit) const;
     void visitContent(bool (RecordContent::*visitPart)(const FieldVisitor&) const, const FieldVisitor& visit) const;
-    // Whether any payload so far could not be visited for want of its schema.
-    bool lackedSchema() const { return m_lackedSchema; }
 
 private:
     RecordContent content() const;
     PayloadDecoder& payloads() const;
     void notePayloadProblems() const;
     const FlatRecordText* flatRecord() const;  // null: it needs trees
-    NodeRef fieldsOf(bool isKey) const;        // invalid: it has none
+    // Of an internal topic. Invalid: it has none, and `visit` was given the reason if there may be some.
+    NodeRef fieldsOf(RecordSide side, const FieldVisitor& visit) const;
+    void visitRawBytes(RecordSide side, const FieldVisitor& visit) const;
 
     TopicRowContext m_context;
     TopicRecordReader m_reader;
+    NestedOpener m_opener;
     const InternalTopicFacts* m_topic;
     const TopicPiece* m_piece = nullptr;
     const TopicBatch* m_batch = nullptr;
@@ -95,7 +98,6 @@ private:
     mutable TopicRecordCursor m_cursor;
     std::unique_ptr<PayloadDecoder> m_payloads;
     std::unique_ptr<FlatRecordText> m_flat;
-    mutable bool m_lackedSchema = false;
 };
 
 }  // namespace brokerscope

@@ -42,7 +42,7 @@ bool TopicScanner::skips(const RecordView& record, bool isControl) const {
     if (m_scan.firstOffset > 0 && record.offset < m_scan.firstOffset) {
         return true;
     }
-    return m_scan.group && !isKeyOfGroup(record.key.bytes, *m_scan.group);
+    return m_scan.group && groupOfKey(record.key.bytes) != *m_scan.group;
 }
 
 bool TopicScanner::admits(PendingRow& row) {
@@ -54,7 +54,19 @@ bool TopicScanner::admits(PendingRow& row) {
             return false;
         }
     }
-    return !m_scan.matches || m_scan.matches(row);
+    return !m_scan.matches || m_scan.matches(row, m_tally);
+}
+
+void TopicScanner::noteUnread(const TopicBatch& batch, std::uint64_t count,
+                              const std::vector<Diagnostic>& diagnostics) {
+    if (!m_scan.matches || count <= batch.records) {
+        return;
+    }
+    std::string reason = "its batch cannot be read";
+    if (!diagnostics.empty()) {
+        reason += ": " + diagnostics.front().text();
+    }
+    m_tally.addUnknown(count - batch.records, {batch.partition, batch.baseOffset}, reason);
 }
 
 void TopicScanner::finishLastBatch(TopicPiece& chunk, ByteView bytes) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/investigation/topic_files/topic_state_fold.h"
+#include "core/value/filter/search_tally.h"
 #include "core/workbench/topics/topic_row_builder.h"
 
 #include <functional>
@@ -23,7 +24,7 @@ struct TopicScan {
     // transactions, and corrupt batches.
     std::optional<std::string> group = {};  // of __consumer_offsets
     std::int64_t firstOffset = 0;           // earlier records only supply the previous values of later ones
-    std::function<bool(PendingRow&)> matches = {};
+    std::function<bool(PendingRow&, SearchTally&)> matches = {};  // counts what it tests
 
     std::uint64_t pauseAfterBytes = 0;  // the reading pauses once, unless it has caught up by then; 0: never
     std::size_t chunkRows = kDefaultChunkRows;
@@ -38,6 +39,7 @@ public:
 
     const TopicScan& scan() const { return m_scan; }
     bool hasEnded() const { return m_hasEnded; }
+    const SearchTally& tally() const { return m_tally; }  // of TopicScan::matches
 
     // False: its checksum is wrong. That is checked only if no rows are built.
     bool takeEntry(std::int32_t partition, const BatchEntry& entry, const BatchPlace& place, const WantedRows& wanted);
@@ -45,6 +47,8 @@ public:
     bool skips(const RecordView& record, bool isControl) const;
     // Whether a record that it does not skip gets a row.
     bool admits(PendingRow& row);
+    // Of a faulty batch, which claims to have `count` records.
+    void noteUnread(const TopicBatch& batch, std::uint64_t count, const std::vector<Diagnostic>& diagnostics);
     // Gives the chunk's last batch a copy of its bytes, or removes it if it has no match.
     void finishLastBatch(TopicPiece& chunk, ByteView bytes);
 
@@ -52,6 +56,7 @@ private:
     const TopicSegment* segmentOf(std::int32_t partition, const BatchEntry& entry, const BatchPlace& place);
 
     TopicScan m_scan;
+    SearchTally m_tally;
     TopicSegment m_segment;                      // of the previous batch
     std::set<TransactionNumber> m_transactions;  // open ones that have a match
     bool m_hasEnded = false;

@@ -11,6 +11,8 @@
 
 namespace brokerscope {
 
+class SearchTally;
+
 // How much of a partition a capture has, as far as it was read.
 struct CapturedRange {
     std::int64_t firstOffset = -1;  // -1: nothing has a place
@@ -61,11 +63,12 @@ struct TopicReadingStatus {
     bool isPaused = false;
     bool isOver = false;  // nothing more comes
     bool isCancelled = false;
-    std::optional<Error> problem;                  // why it is over, or why nothing was read
-    std::optional<Diagnostic> schemaProblem = {};  // see TopicRowBuilder
-    std::string deleted = {};                      // see deletedRecordsText()
-    std::optional<LatestCounts> latest = {};       // if only the latest records are wanted
-    std::vector<std::string> caveats = {};         // why the records may not be what the user expects; no full stops
+    std::optional<Error> problem;                    // why it is over, or why nothing was read
+    std::optional<Diagnostic> schemaProblem = {};    // see TopicRowBuilder
+    std::string deleted = {};                        // see deletedRecordsText()
+    std::optional<LatestCounts> latest = {};         // if only the latest records are wanted
+    std::vector<std::string> caveats = {};           // why the records may not be what the user expects; no full stops
+    std::shared_ptr<const SearchTally> search = {};  // see TopicScanner; may be null
 
     int percent() const { return wanted == 0 ? 0 : static_cast<int>(std::min(done, wanted) * 100 / wanted); }
     bool isCaughtUp() const { return wanted > 0 && done >= wanted; }

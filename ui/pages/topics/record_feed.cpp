@@ -21,9 +21,9 @@ constexpr std::uint64_t kMaxRowsAfterRecord = 50'000;
 constexpr std::uint64_t kMinChunksInLimit = 8;
 
 auto rowMatcher(const Filter& filter, const TopicRowContext& context) {
-    return [filter, fields = std::make_shared<TopicRowFields>(context)](PendingRow& row) {
+    return [filter, fields = std::make_shared<TopicRowFields>(context)](PendingRow& row, SearchTally& tally) {
         fields->setRow(row);
-        return matchingOutcomes(filter, *fields) != 0;
+        return matchingOutcomes(filter, *fields, tally) != 0;
     };
 }
 
@@ -245,6 +245,8 @@ void RecordFeed::updateCoverage(const TopicReadingStatus& status) {
     m_coverage.percent = status.percent();
     m_coverage.recordsRead = status.records;
     m_coverage.faults = status.faults;
+    m_coverage.partitionsRead = status.partitions.size();
+    m_coverage.search = status.search;
     m_rows.model().setCoverage(m_coverage);
 }
 

@@ -3,6 +3,7 @@
 #include "core/storage/consumer_offsets/group_type.h"
 #include "ui/models/base/value_format.h"
 #include "ui/parts/filter_field.h"
+#include "ui/parts/unknown_results_bar.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/elided_label.h"
 
@@ -28,7 +29,8 @@ RecordFilterBar::RecordFilterBar(TopicRowsModel& model, QWidget* parent)
     , m_field(new FilterField(tr("Filter records"), topicRowVocabulary(), this))
     , m_folding(new QCheckBox(tr("Fold runs of commits"), this))
     , m_count(new ElidedLabel({}, ElidedLabel::Rank::Muted, this))
-    , m_offer(new QPushButton(this)) {
+    , m_offer(new QPushButton(this))
+    , m_unknown(new UnknownResultsBar(this)) {
     m_groups->setAccessibleName(tr("Group"));
     m_groups->setToolTip(tr("Show the records of one group"));
     m_groups->addItem(tr("All groups"));
@@ -41,6 +43,8 @@ RecordFilterBar::RecordFilterBar(TopicRowsModel& model, QWidget* parent)
             [this] { setFilter(m_search.isGroupTyped ? QString() : m_field->text(), group()); });
     connect(m_folding, &QCheckBox::toggled, &model, &TopicRowsModel::setFolding);
     connect(m_offer, &QPushButton::clicked, this, &RecordFilterBar::takeOffer);
+    connect(m_unknown, &UnknownResultsBar::filterRequested, this,
+            [this](const QString& text) { setFilter(text, group()); });
     connect(&model, &TopicRowsModel::lookedOn, this, &RecordFilterBar::listLoadedGroups);
     connect(&model, &TopicRowsModel::lookedOn, this, &RecordFilterBar::showCount);
     connect(&model, &TopicRowsModel::coverageChanged, this, &RecordFilterBar::showCount);
@@ -55,6 +59,7 @@ RecordFilterBar::RecordFilterBar(TopicRowsModel& model, QWidget* parent)
     layout->setContentsMargins(Metrics::Spacing, Metrics::Spacing / 2, Metrics::Spacing, Metrics::Spacing / 2);
     layout->addLayout(controls);
     layout->addLayout(result);
+    layout->addWidget(m_unknown);
 }
 
 void RecordFilterBar::begin() {
@@ -176,7 +181,8 @@ void RecordFilterBar::searchAsText() {
 }
 
 void RecordFilterBar::showCount() {
-    m_summary = summarizeSearch(m_model, m_search);
+    m_summary = summarizeSearch(m_model, m_search, m_groupNames);
+    m_unknown->report(m_search.filter, m_summary.unknown);
     QStringList parts = m_summary.parts;
     if (!m_bareColumn.isEmpty()) {
         parts.append(tr("\"%1\" is a column's name").arg(m_bareColumn));

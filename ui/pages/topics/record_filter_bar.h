@@ -15,6 +15,7 @@ namespace brokerscope {
 
 class ElidedLabel;
 class FilterField;
+class UnknownResultsBar;
 
 // The row that narrows a topic's records by group, filter and folding, and says how much was searched. GUI thread; the
 // model outlives it.
@@ -57,6 +58,7 @@ private:
     QCheckBox* m_folding;
     ElidedLabel* m_count;
     QPushButton* m_offer;  // does m_summary.offer
+    UnknownResultsBar* m_unknown;
     QTimer m_typing;
     std::string m_topic;
     QStringList m_groupNames;  // sorted, as in the list after its first entry

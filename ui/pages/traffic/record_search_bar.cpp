@@ -40,18 +40,11 @@ void RecordSearchBar::refresh(const QString& filter) {
 
 QString RecordSearchBar::omissions() const {
     const TrafficModel::RecordMatches* matches = m_model.recordMatches();
-    if (matches == nullptr) {
+    if (matches == nullptr || matches->unlisted == 0) {
         return {};
     }
-    QStringList sentences;
-    if (const QString unsearched = QString::fromStdString(matches->unsearched.text()); !unsearched.isEmpty()) {
-        sentences.append(unsearched.front().toUpper() + unsearched.mid(1) + u'.');
-    }
-    if (matches->unlisted > 0) {
-        sentences.append(tr("Not listed: %1 among background requests or other clients.")
-                             .arg(countText(matches->unlisted, tr("match"), tr("matches"))));
-    }
-    return sentences.join(u' ');
+    return tr("Not listed: %1 among background requests or other clients.")
+        .arg(countText(matches->unlisted, tr("match"), tr("matches")));
 }
 
 }  // namespace brokerscope

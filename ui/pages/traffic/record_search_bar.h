@@ -7,8 +7,8 @@ namespace brokerscope {
 class SchemaRegistry;
 class TrafficModel;
 
-// Offers to search the records for words that no row has, and reports what a search of records has left out. Borrows
-// its arguments. GUI thread.
+// Offers to search the records for words that no row has, and reports the matches in records that are not listed.
+// Borrows its arguments. GUI thread.
 class RecordSearchBar : public MessageBar {
     Q_OBJECT
 

@@ -17,6 +17,7 @@
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/findings_panel.h"
+#include "ui/parts/unknown_results_bar.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/behaviour/font_follower.h"
@@ -61,6 +62,8 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     m_messages = new MessageBar(this);
     m_recordSearch = new RecordSearchBar(context.registry(), *m_model, this);
     connect(m_recordSearch, &RecordSearchBar::filterRequested, this, &TrafficPage::setFilterText);
+    m_unknown = new UnknownResultsBar(this);
+    connect(m_unknown, &UnknownResultsBar::filterRequested, this, &TrafficPage::setFilterText);
     setUpTable();
     auto* empty = new EmptyPage(QStringLiteral("traffic"), tr("No exchanges yet"),
                                 tr("Every request and response of this session appears here, including background "
@@ -90,6 +93,7 @@ TrafficPage::TrafficPage(const ReadingContext& context, const std::shared_ptr<co
     layout->addLayout(m_bars);
     layout->addWidget(m_messages);
     layout->addWidget(m_recordSearch);
+    layout->addWidget(m_unknown);
     setUpFindings();
     layout->addWidget(m_findings);
     setUpAnalysis();
@@ -485,6 +489,7 @@ void TrafficPage::updateCount() {
         text += tr(" · old polls dropped");
     }
     m_recordSearch->refresh(m_filter->text());
+    m_unknown->report(m_model->filter(), m_model->tally().unknownText("exchange"));
     m_count->setText(nothing ? QString() : text);
     m_nothing->setText(emptyListText());
 }
@@ -505,8 +510,11 @@ QString TrafficPage::emptyListText() const {
     if (m_filter->text().isEmpty() && m_model->clients().empty() && m_model->foldedCount() == 0) {
         return tr("Only background requests so far. Start the proxy and run a client, or send a request in Compose.");
     }
-    if (const auto* records = m_model->recordMatches(); records != nullptr && !records->unsearched.text().empty()) {
-        return tr("No match in the records that could be searched.");
+    if (!m_model->filter().isEmpty() && m_model->tally().matches() == 0) {
+        return emptyResultText(m_model->filter(), m_model->tally(), "exchange");
+    }
+    if (!m_model->filter().isEmpty() && m_model->foldedCount() == 0) {
+        return tr("All matches are among background requests or other clients.");
     }
     return tr("No exchanges match the filter.");
 }

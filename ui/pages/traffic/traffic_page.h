@@ -21,6 +21,7 @@ class ClientChips;
 class FilterField;
 class MessageBar;
 class RecordSearchBar;
+class UnknownResultsBar;
 class TrafficSelection;
 class TrafficSources;
 class TrafficTools;
@@ -116,6 +117,7 @@ private:
     QWidget* m_empty = nullptr;
     MessageBar* m_messages = nullptr;
     RecordSearchBar* m_recordSearch = nullptr;
+    UnknownResultsBar* m_unknown = nullptr;
     FindingsPanel* m_findings = nullptr;
     QPushButton* m_findingsButton = nullptr;
     bool m_runHasClients = false;

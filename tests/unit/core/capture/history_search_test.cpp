@@ -48,7 +48,7 @@ TEST_F(HistorySearches, ByColumnsAndPaths) {
     EXPECT_THAT(search("frame:3").found, ElementsAre(HistoryId{3}));
     EXPECT_THAT(search("broker:broker-1* -(api:ApiVersions)").found, ElementsAre(HistoryId{3}));
     EXPECT_THAT(search("api:Fetch").found, IsEmpty());
-    EXPECT_EQ(search("api:Fetch").looked, 3u);
+    EXPECT_EQ(search("api:Fetch").tally.searched(), 3u);
 }
 
 TEST_F(HistorySearches, SaysWhenItHasNotLookedEverywhere) {
@@ -56,7 +56,7 @@ TEST_F(HistorySearches, SaysWhenItHasNotLookedEverywhere) {
     cancel.cancel();
     const HistorySearch cancelled = search("api:ApiVersions", cancel);
     EXPECT_FALSE(cancelled.isWhole);
-    EXPECT_EQ(cancelled.looked, 0u);
+    EXPECT_EQ(cancelled.tally.searched(), 0u);
     EXPECT_TRUE(search("api:ApiVersions").isWhole);
 }
 

@@ -284,8 +284,8 @@ TEST_F(SameOffsets, AQuietGroupKeepsAllItsRecords) {
 }
 
 TEST_F(SameOffsets, NoMatchesIsSaidOnlyOfTheWholeTopic) {
-    for (const auto& [filter, result] :
-         {std::pair("value.offset:299", "40 matches"), {"value.offset:999", "0 matches"}}) {
+    for (const auto& [filter, result] : {std::pair("value.offset:299", "40 matches in 12 016 records searched"),
+                                         {"value.offset:999", "No match in 12,016 records of 2 partitions"}}) {
         page.rows().setFilterText({});
         page.loader().read();
         page.rows().setFilterText(QLatin1String(filter));
@@ -294,7 +294,7 @@ TEST_F(SameOffsets, NoMatchesIsSaidOnlyOfTheWholeTopic) {
         ASSERT_THAT(offer().text().toStdString(), HasSubstr("Search the whole topic"));
         offer().click();
         ASSERT_TRUE(waitFor([&] { return page.rows().model().coverage().isWhole() && isSettled(); }));
-        EXPECT_EQ(countText(), std::string(result) + " in 12 016 records searched");
+        EXPECT_EQ(countText(), result);
         EXPECT_EQ(shown(), printed({"--filter", filter}));
     }
 }

@@ -9,6 +9,7 @@
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/filter_field.h"
 #include "ui/parts/two_line_delegate.h"
+#include "ui/parts/unknown_results_bar.h"
 #include "ui/style/icons.h"
 #include "ui/style/metrics.h"
 #include "ui/widgets/behaviour/job_board.h"
@@ -61,8 +62,11 @@ HistoryPanel::HistoryPanel(const ReadingContext& context, RequestHistory& histor
     , m_model(new HistoryModel(context.registry(), this))
     , m_list(new QListView(this))
     , m_filter(new FilterField(tr("Filter: api:Fetch error!=NONE…"), exchangeVocabulary(context.registry()), this))
-    , m_messages(new MessageBar(this)) {
+    , m_messages(new MessageBar(this))
+    , m_unknown(new UnknownResultsBar(this)) {
     m_messages->setNarrow();
+    m_unknown->setNarrow();
+    connect(m_unknown, &UnknownResultsBar::filterRequested, this, &HistoryPanel::setFilterText);
     setUpList();
     m_typing.setSingleShot(true);
     m_typing.setInterval(kHistoryTypingMs);
@@ -81,6 +85,7 @@ HistoryPanel::HistoryPanel(const ReadingContext& context, RequestHistory& histor
     margins->setSpacing(Metrics::Spacing);
     margins->addWidget(m_filter);
     margins->addWidget(m_messages);
+    margins->addWidget(m_unknown);
     layout->addLayout(margins);
     layout->addWidget(m_list, 1);
     layout->addWidget(makeFooter());
@@ -239,6 +244,7 @@ void HistoryPanel::search() {
     m_newest = newest();
     if (m_filter->text().trimmed().isEmpty()) {
         m_model->setFound(std::nullopt);
+        m_unknown->report(*filter, {});
         updateStatus();
         return;
     }
@@ -246,16 +252,18 @@ void HistoryPanel::search() {
     m_ticking.start();
     m_searching.start(
         this,
-        [context = m_context.frozen(), file, filter = std::move(*filter), looked = m_looked,
+        [context = m_context.frozen(), file, filter = *filter, looked = m_looked,
          names = m_history.topicNames()](const CancelToken& cancel) {
             const auto progress = [&looked](std::uint64_t count) { looked->count = count; };
             return searchHistory(*file, context.registry(), filter, {}, context.limits(), cancel, progress, names);
         },
-        [this](const HistorySearch& found) { takeFound(found); });
+        [this, filter = *filter](const HistorySearch& found) { takeFound(filter, found); });
     updateStatus();
 }
 
-void HistoryPanel::takeFound(const HistorySearch& found) {
+void HistoryPanel::takeFound(const Filter& filter, const HistorySearch& found) {
+    m_unknown->report(filter, found.tally.unknownText("request"));
+    m_emptyResult = emptyResultText(filter, found.tally, "request");
     m_ticking.stop();
     m_model->setFound(std::set<HistoryId>(found.found.begin(), found.found.end()));
     takeHistory();
@@ -269,7 +277,7 @@ QString HistoryPanel::placeholderText() const {
     if (m_filter->text().trimmed().isEmpty()) {
         return tr("Sent requests and their responses appear here and are saved between sessions.");
     }
-    return tr("No requests match the filter.");
+    return m_emptyResult;
 }
 
 void HistoryPanel::updateStatus() {

@@ -22,6 +22,7 @@ class FilterField;
 class HistoryModel;
 class ListPlaceholder;
 class MessageBar;
+class UnknownResultsBar;
 class RequestHistory;
 struct ClusterSnapshot;
 
@@ -69,7 +70,7 @@ private:
     QWidget* makeFooter();
     void takeHistory();
     void search();
-    void takeFound(const HistorySearch& found);
+    void takeFound(const Filter& filter, const HistorySearch& found);
     QString placeholderText() const;
     void updateStatus();
     std::vector<HistoryId> selectedIds() const;  // ascending
@@ -87,6 +88,8 @@ private:
     QListView* m_list = nullptr;
     FilterField* m_filter = nullptr;
     MessageBar* m_messages = nullptr;
+    UnknownResultsBar* m_unknown = nullptr;
+    QString m_emptyResult;  // of the last search
     ListPlaceholder* m_nothing = nullptr;
     ElidedLabel* m_status = nullptr;
     QToolButton* m_more = nullptr;

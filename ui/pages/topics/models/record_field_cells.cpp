@@ -4,6 +4,7 @@
 #include "core/base/strings/text_scan.h"
 #include "core/payloads/formats/json_walker.h"
 #include "core/records/header_number.h"
+#include "core/value/filter/filter_literal.h"
 #include "ui/models/base/value_format.h"
 
 #include <QCoreApplication>
@@ -25,22 +26,6 @@ QString cellValueText(ByteView bytes) {
 QString headerCellText(const NullableBytes& value) {
     return value.isNull ? QStringLiteral("null")
                         : cellValueText(value.bytes) + QString::fromStdString(headerNumberSuffix(value.bytes));
-}
-
-QString filterValueText(const FilterValue& value) {
-    if (const auto* text = std::get_if<std::string_view>(&value.value)) {
-        return cellValueText(asBytes(*text));
-    }
-    if (const auto* number = std::get_if<std::int64_t>(&value.value)) {
-        return QString::number(*number);
-    }
-    if (const auto* real = std::get_if<double>(&value.value)) {
-        return QString::number(*real);
-    }
-    if (const auto* flag = std::get_if<bool>(&value.value)) {
-        return *flag ? QStringLiteral("true") : QStringLiteral("false");
-    }
-    return std::holds_alternative<std::nullptr_t>(value.value) ? QStringLiteral("null") : QString();
 }
 
 }  // namespace
@@ -96,11 +81,11 @@ QStringList RecordFieldCells::read(const RecordField& field) {
     if (path && m_internalTopic != nullptr) {
         const bool hasSecret = m_secrets.masked(*m_internalTopic, *record).has_value();
         m_fields.visitPath(*path, [&](const FilterValue& value) {
-            return add(hasSecret ? QStringLiteral("***") : filterValueText(value));
+            return value.isLeaf() &&
+                   add(hasSecret ? QStringLiteral("***") : cellValueText(asBytes(writtenValue(value))));
         });
     } else if (path) {
-        const RecordSide side = path->steps.front().name == "key" ? RecordSide::Key : RecordSide::Value;
-        m_payloads.visitPath(*record, side, std::span(path->steps).subspan(1),
+        m_payloads.visitPath(*record, sideOf(*path), std::span(path->steps).subspan(1),
                              [&add](std::string_view json) { return add(cellValueText(asBytes(unquotedJson(json)))); });
     }
     return values;

@@ -10,6 +10,7 @@
 namespace brokerscope {
 
 class LogGaps;
+class SearchTally;
 
 enum class RowProgress : std::uint8_t {
     Done,  // ended, or following at the end of the log
@@ -33,6 +34,8 @@ struct RowCoverage {
     int percent = 0;
     std::uint64_t recordsRead = 0;  // rows or not
     std::uint64_t faults = 0;       // corrupt batches and records
+    std::size_t partitionsRead = 0;
+    std::shared_ptr<const SearchTally> search;  // of the filter of hasOnlyMatches; may be null
     // Rows that were replaced by the next ones at the row limit, and the matches among them.
     std::uint64_t replacedRows = 0;
     std::uint64_t replacedMatches = 0;

@@ -24,7 +24,7 @@ public:
     void visitPath(const FilterPath& path, const FieldVisitor& visit) const override {
         m_fields.visitPath(path, visit);
     }
-    void visitTexts(std::span<const std::size_t> columns, std::string_view word,
+    void visitTexts(std::span<const std::size_t> columns, const FilterLiteral& word,
                     const FieldVisitor& visit) const override {
         if (!visitWords(visit)) {
             m_fields.visitTexts(columns, word, visit);
@@ -54,16 +54,16 @@ std::array<std::string, kOutcomeStates.size()> outcomeWords() {
 
 }  // namespace
 
-RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowFields& fields) {
+RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowFields& fields, SearchTally& tally) {
     static const auto kWords = outcomeWords();
     const TopicBatch& batch = fields.batch();
     // The batch of a pending row has no transaction number yet.
     const bool isInTransaction = batch.transaction != 0 || (batch.isTransactional && !batch.isControl);
     if (!isInTransaction || fields.context().decodedAs.empty()) {
-        return filter.matches(fields) ? RecordLines::kAnyOutcome : 0;
+        return tally.test(filter, fields, fields.place()) ? RecordLines::kAnyOutcome : 0;
     }
     const FieldsWithOutcomes withAll(fields, kWords);
-    const bool matchesWithAll = filter.matches(withAll);
+    const bool matchesWithAll = tally.test(filter, withAll, fields.place());
     RecordLines::Outcomes outcomes = 0;
     for (std::size_t i = 0; i < kWords.size(); ++i) {
         const FieldsWithOutcomes withOne(fields, std::span(kWords).subspan(i, 1));
@@ -74,12 +74,16 @@ RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowField
     return outcomes;
 }
 
-std::vector<RecordLines::Match> rowMatches(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
+std::vector<RecordLines::Match> rowMatches(const Filter& filter, const std::optional<std::string>& group,
+                                           const TopicPiece& piece, TopicRowFields& fields, SearchTally& tally,
                                            const CancelToken& cancel) {
     std::vector<RecordLines::Match> found;
     for (std::uint32_t row = 0; row < piece.rows.size() && !cancel.isCancelled(); ++row) {
+        if (group && piece.text(piece.rows[row].group) != *group) {
+            continue;
+        }
         fields.setRow(piece, piece.rows[row]);
-        if (const RecordLines::Outcomes outcomes = matchingOutcomes(filter, fields); outcomes != 0) {
+        if (const RecordLines::Outcomes outcomes = matchingOutcomes(filter, fields, tally); outcomes != 0) {
             found.push_back({row, outcomes});
         }
     }

@@ -7,10 +7,12 @@ namespace brokerscope {
 
 // What an internal topic's row says includes the outcome of its transaction. The marker may not have been read yet, so
 // this returns the outcomes with which the row matches. Any thread.
-RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowFields& fields);
+RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowFields& fields, SearchTally& tally);
 
-// The rows that match, with those outcomes. After a cancellation, those found so far.
-std::vector<RecordLines::Match> rowMatches(const Filter& filter, const TopicPiece& piece, TopicRowFields& fields,
+// The rows that match, with those outcomes; with a `group`, only its rows are tested. After a cancellation, those found
+// so far.
+std::vector<RecordLines::Match> rowMatches(const Filter& filter, const std::optional<std::string>& group,
+                                           const TopicPiece& piece, TopicRowFields& fields, SearchTally& tally,
                                            const CancelToken& cancel);
 
 }  // namespace brokerscope

@@ -17,11 +17,13 @@ public:
     SearchSummarizer(const TopicRowsModel& rows, const RecordSearch& search)
         : m_rows(rows), m_coverage(rows.coverage()), m_search(search) {}
 
-    SearchSummary summary() const {
+    SearchSummary summary(const QStringList& groups) const {
         SearchSummary summary;
         const bool isPlainGroup = m_search.text.isEmpty() && !m_search.isGroupTyped && m_rows.matchCount() > 0;
         if (!m_search.isEmpty() && !(isPlainGroup && coversAll())) {
             summary.parts.append(countedMatches());
+            summary.parts.append(advice(groups));
+            summary.unknown = tally().unknownText("record");
             if (m_coverage.faults > 0) {
                 summary.parts.append(countText(m_coverage.faults, tr("error in the data"), tr("errors in the data")));
             }
@@ -67,6 +69,27 @@ private:
                m_coverage.replacedRows == m_rows.evictedCount();
     }
 
+    const SearchTally& tally() const {
+        if (m_coverage.hasOnlyMatches && m_coverage.search != nullptr) {
+            return *m_coverage.search;
+        }
+        return m_rows.tally();
+    }
+
+    QStringList advice(const QStringList& groups) const {
+        if (m_rows.matchCount() > 0 || m_rows.waitingCount() > 0 || m_coverage.progress == RowProgress::Reading) {
+            return {};
+        }
+        std::vector<std::string> names;
+        std::ranges::transform(groups, std::back_inserter(names), &QString::toStdString);
+        QStringList sentences{QString::fromStdString(tally().schemaError())};
+        for (const std::string& sentence : tally().advice(m_search.filter, names)) {
+            sentences.append(visibleText(QString::fromStdString(sentence)));
+        }
+        sentences.removeAll(QString());
+        return sentences;
+    }
+
     QString countedMatches() const {
         const std::uint64_t waiting = m_rows.waitingCount();
         const std::uint64_t count = m_rows.matchCount() + m_coverage.omittedRecords +
@@ -74,6 +97,10 @@ private:
         QString matches = countText(count, tr("match"), tr("matches"));
         if (count == 0 && (!coversAll() || waiting > 0)) {
             matches = tr("No matches yet");
+        } else if (count == 0) {
+            const std::uint64_t searched = m_coverage.isSearch() ? m_coverage.recordsRead : m_rows.keptCount();
+            const std::size_t partitions = std::max(m_coverage.partitionsRead, m_rows.contents().partitions.size());
+            return QString::fromStdString(noMatchText(searched, tally().unknown(), "record", partitions));
         }
         if (!m_coverage.isSearch()) {
             return tr("%1 in %2 searched").arg(matches, records(m_rows.keptCount() - waiting));
@@ -138,8 +165,8 @@ private:
 
 }  // namespace
 
-SearchSummary summarizeSearch(const TopicRowsModel& rows, const RecordSearch& search) {
-    return SearchSummarizer(rows, search).summary();
+SearchSummary summarizeSearch(const TopicRowsModel& rows, const RecordSearch& search, const QStringList& groups) {
+    return SearchSummarizer(rows, search).summary(groups);
 }
 
 QString withSize(const QString& label, std::int64_t bytes) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QStringList>
+#include <string>
 
 #include <cstdint>
 
@@ -16,9 +17,11 @@ struct SearchSummary {
     QStringList parts;  // none: there is nothing to say
     SearchOffer offer = SearchOffer::None;
     QString offerText;
+    std::string unknown;  // SearchTally::unknownText()
 };
 
-SearchSummary summarizeSearch(const TopicRowsModel& rows, const RecordSearch& search);
+// `groups` are the known ones, for a filter that misspells one.
+SearchSummary summarizeSearch(const TopicRowsModel& rows, const RecordSearch& search, const QStringList& groups);
 
 // A button's label with the amount that it reads: "Read all (184 MB)". `bytes` below 0: not known.
 QString withSize(const QString& label, std::int64_t bytes);

@@ -27,6 +27,7 @@ void TopicRowsModel::begin(TopicRowContext context) {
     m_context = std::move(context);
     m_pieces.clear();
     m_lines.clear();
+    m_tally = {};
     m_rowCount = 0;
     m_filteredPieces = m_gonePieces = 0;
     m_kept = m_evicted = m_bytes = 0;
@@ -104,6 +105,7 @@ void TopicRowsModel::setFilter(Filter filter, std::optional<std::string> group) 
     m_filter = std::move(filter);
     m_group = std::move(group);
     m_lines.clear();
+    m_tally = {};
     m_rowCount = 0;
     m_filteredPieces = 0;
     endResetModel();
@@ -146,11 +148,11 @@ void TopicRowsModel::look() {
     }
     m_looking.start(
         this,
-        [pieces, filter = m_filter, context = m_context](const CancelToken& cancel) {
+        [pieces, filter = m_filter, group = m_group, context = m_context](const CancelToken& cancel) {
             TopicRowFields fields(context);
             Found found;
             for (const SharedTopicPiece& piece : pieces) {
-                found.push_back(rowMatches(filter, *piece, fields, cancel));
+                found.first.push_back(rowMatches(filter, group, *piece, fields, found.second, cancel));
             }
             return found;
         },
@@ -159,10 +161,11 @@ void TopicRowsModel::look() {
 
 // Pieces may have been dropped meanwhile.
 void TopicRowsModel::take(std::size_t first, const Found& found) {
+    m_tally.add(found.second);
     changeLines([&] {
-        for (std::size_t i = 0; i < found.size(); ++i) {
+        for (std::size_t i = 0; i < found.first.size(); ++i) {
             if (first + i == m_gonePieces + m_filteredPieces) {
-                show(found[i]);
+                show(found.first[i]);
             }
         }
     });

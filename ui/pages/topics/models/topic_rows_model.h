@@ -11,7 +11,6 @@
 
 #include <deque>
 #include <memory>
-#include <vector>
 
 namespace brokerscope {
 
@@ -98,6 +97,7 @@ public:
     std::uint64_t evictedCount() const { return m_evicted; }
     std::uint64_t waitingCount() const;  // not looked at yet
     std::uint64_t matchCount() const { return m_lines.records().size(); }
+    const SearchTally& tally() const { return m_tally; }  // of the filter, over the rows that were looked at
     const TopicContents& contents() const { return m_contents; }
     bool isLooking() const { return m_looking.isRunning(); }
 
@@ -113,7 +113,7 @@ protected:
     QVariant rowData(const TopicLine& line, int role) const override;
 
 private:
-    using Found = std::vector<std::vector<RecordLines::Match>>;
+    using Found = std::pair<std::vector<std::vector<RecordLines::Match>>, SearchTally>;  // the rows by piece
 
     void noteContents(const TopicPiece& piece);
     void look();
@@ -128,6 +128,7 @@ private:
     Limits m_limits;
     TopicRowContext m_context;
     Filter m_filter;
+    SearchTally m_tally;
     std::deque<SharedTopicPiece> m_pieces;
     std::optional<std::string> m_group;
     RecordLines m_lines;

@@ -1,24 +1,13 @@
 #include "ui/pages/traffic/models/filter_texts.h"
 
+#include "core/base/strings/word_search.h"
+
 #include <algorithm>
 
 namespace brokerscope {
 namespace {
 
 constexpr std::size_t kSlot = sizeof(std::string);
-
-std::string keptForm(const QString& text) {
-    return text.toCaseFolded().toStdString();
-}
-
-std::string caseFolded(std::string text) {
-    bool isAscii = true;
-    for (char& c : text) {
-        isAscii &= static_cast<unsigned char>(c) < 0x80;
-        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    }
-    return isAscii ? std::move(text) : keptForm(QString::fromStdString(text));
-}
 
 bool hasAll(const std::string& text, const std::vector<std::string>& words) {
     return std::ranges::all_of(words,
@@ -30,7 +19,7 @@ bool hasAll(const std::string& text, const std::vector<std::string>& words) {
 std::vector<std::string> FilterTexts::wordsOf(const QString& filter) {
     std::vector<std::string> words;
     for (const QString& word : filter.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
-        words.push_back(keptForm(word));
+        words.push_back(caseFolded(word.toStdString()));
     }
     return words;
 }

@@ -3,6 +3,7 @@
 #include "core/capture/exchange_fields.h"
 #include "core/exchange/recording/recording_masking.h"
 #include "core/text/formats/assignment_text.h"
+#include "core/value/filter/filter_literal.h"
 #include "ui/pages/traffic/models/exchange_brief.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/parts/exchanges/exchange_texts.h"
@@ -24,17 +25,11 @@ QString fieldCellText(const ReadingContext& context, const Exchange& exchange, c
     QStringList values;
     ExchangeFields(context.registry(), masked, {}, context.limits())
         .visitPath(*parsed, [&values](const FilterValue& one) {
-            const std::string text = std::visit(
-                []<class T>(const T& value) -> std::string {
-                    if constexpr (std::is_null_pointer_v<T> || std::is_empty_v<T>) {
-                        return "null";
-                    } else {
-                        return fmt::format("{}", value);
-                    }
-                },
-                one.value);
+            if (!one.isLeaf()) {
+                return false;
+            }
             values.append(values.size() == kMaxValues ? QStringLiteral("…")
-                                                      : QString::fromStdString(escapedName(text)));
+                                                      : QString::fromStdString(escapedName(writtenValue(one))));
             return values.size() > kMaxValues;
         });
     return values.join(QStringLiteral(", "));

@@ -47,7 +47,9 @@ public:
         , m_fields(registry, m_captured, {}, limits) {}
 
     ExchangeFields& exchange() { return m_fields; }
-    bool hasRecord(const RecordTest& passes) const override { return m_fields.hasRecord(passes); }
+    void visitRecords(const RecordTest& passes, const FieldVisitor& visit) const override {
+        m_fields.visitRecords(passes, visit);
+    }
     void visitColumn(std::size_t column, const FieldVisitor& visit) const override {
         const auto& kept = columnsOfCaptures();
         if (column < kept.size()) {
@@ -138,18 +140,18 @@ Result<TrafficFilter> TrafficFilter::parse(const SchemaRegistry& registry, const
 
 bool TrafficFilter::matches(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row,
                             std::uint64_t frame) const {
-    return judge(registry, exchange, row, frame, {}, std::nullopt).isMatch;
+    return filter == nullptr || filter->matches(TrafficFields(registry, exchange, row, frame, {}));
 }
 
 TrafficFilter::Verdict TrafficFilter::judge(const SchemaRegistry& registry, const Exchange& exchange,
                                             const std::string& row, std::uint64_t frame, const Limits& limits,
-                                            const std::optional<CancelToken>& cancel) const {
+                                            const std::optional<CancelToken>& cancel, SearchTally& tally) const {
     TrafficFields fields(registry, exchange, row, frame, limits);
     if (cancel) {
         fields.exchange().setCancelToken(*cancel);
     }
-    const bool isMatch = filter == nullptr || filter->matches(fields);
-    return {isMatch, fields.exchange().recordSearch()};
+    const bool isMatch = filter == nullptr || tally.test(*filter, fields, RowPosition::ofFrame(frame));
+    return {isMatch, fields.exchange().recordHit()};
 }
 
 QString withWordsInRecords(const SchemaRegistry& registry, const QString& text) {

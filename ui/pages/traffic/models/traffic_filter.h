@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/capture/exchange_fields.h"
-#include "core/value/filter/filter.h"
+#include "core/value/filter/search_tally.h"
 
 #include <QString>
 
@@ -34,11 +34,11 @@ struct TrafficFilter {
                  std::uint64_t frame) const;
     struct Verdict {
         bool isMatch = false;
-        RecordSearchResult records;
+        std::optional<RecordHit> hit;
     };
     // The same, with what was found in the records. Work for the pool if usesRecords().
     Verdict judge(const SchemaRegistry& registry, const Exchange& exchange, const std::string& row, std::uint64_t frame,
-                  const Limits& limits, const std::optional<CancelToken>& cancel) const;
+                  const Limits& limits, const std::optional<CancelToken>& cancel, SearchTally& tally) const;
     bool usesRecords() const { return filter != nullptr && filter->usesRecords(); }
     bool operator==(const TrafficFilter&) const = default;
 };

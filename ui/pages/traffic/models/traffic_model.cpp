@@ -200,20 +200,24 @@ void TrafficModel::askFilter() {
         [&registry = context().registry(), limits = context().limits(), filter = m_filter, frames = m_frames, asked,
          texts = std::move(texts)](const CancelToken& cancel) {
             std::vector<TrafficFilter::Verdict> verdicts(asked->size());
+            SearchTally tally;
             for (std::size_t i = 0; i < asked->size() && !cancel.isCancelled(); ++i) {
                 const Exchange& exchange = *(*asked)[i];
                 verdicts[i] =
-                    filter.judge(registry, exchange, texts[i], frameIn(frames.get(), exchange), limits, cancel);
+                    filter.judge(registry, exchange, texts[i], frameIn(frames.get(), exchange), limits, cancel, tally);
             }
-            return verdicts;
+            return std::pair(std::move(verdicts), std::move(tally));
         },
-        [this, asked](const std::vector<TrafficFilter::Verdict>& verdicts) { takeAsked(*asked, verdicts); });
+        [this, asked](const std::pair<std::vector<TrafficFilter::Verdict>, SearchTally>& judged) {
+            m_tally.add(judged.second);
+            takeAsked(*asked, judged.first);
+        });
 }
 
 void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<TrafficFilter::Verdict>& verdicts) {
     m_last = rows.back()->id;
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        const auto& [isMatch, records] = verdicts[i];
+        const auto& [isMatch, hit] = verdicts[i];
         const bool isListed = (isMatch && isOfListedSender(*rows[i])) || m_marks.pinned.contains(rows[i]->id);
         if (isListed) {
             m_found.push_back(rows[i]);
@@ -221,10 +225,9 @@ void TrafficModel::takeAsked(const std::vector<Row>& rows, const std::vector<Tra
         if (m_records == nullptr) {
             continue;
         }
-        m_records->unsearched.add(records.gaps);
-        if (isMatch && records.hit && isListed) {
-            m_records->hits.emplace(rows[i]->id, *records.hit);
-        } else if (isMatch && records.hit) {
+        if (isMatch && hit && isListed) {
+            m_records->hits.emplace(rows[i]->id, *hit);
+        } else if (isMatch && hit) {
             ++m_records->unlisted;
         }
     }
@@ -317,6 +320,7 @@ void TrafficModel::reload() {
     m_last = ExchangeId::None;
     m_evicted = m_store->evicted();
     m_found.clear();
+    m_tally = {};
     m_records = m_filter.usesRecords() ? std::make_unique<RecordMatches>() : nullptr;
     for (const auto& [id, row] : m_marks.pinned) {
         if (m_evicted.contains(*row)) {
@@ -328,6 +332,14 @@ void TrafficModel::reload() {
     m_inserted.start();
     endResetModel();
     Q_EMIT lookedOn();
+}
+
+const Filter& TrafficModel::filter() const {
+    static const Filter kNone;
+    if (m_filter.filter == nullptr) {
+        return kNone;
+    }
+    return *m_filter.filter;
 }
 
 bool TrafficModel::matches(const Exchange& exchange) {

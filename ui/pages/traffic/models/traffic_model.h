@@ -56,9 +56,10 @@ public:
     struct RecordMatches {
         std::map<ExchangeId, RecordHit> hits;
         std::uint64_t unlisted = 0;  // matches among background requests and other clients' exchanges
-        UnsearchedExchanges unsearched;
     };
     const RecordMatches* recordMatches() const { return m_records.get(); }  // null: it does not search records
+    const Filter& filter() const;                         // empty: there is none, or it has only words
+    const SearchTally& tally() const { return m_tally; }  // of that filter
     // Calls `done` once every exchange that the store has now is filtered, at once if it is; with false if the filter
     // or the store changes before that.
     void whenFiltered(const std::function<void(bool)>& done);
@@ -126,6 +127,7 @@ private:
     FilterTexts m_texts;
     CellTextCache m_cells;
     TrafficFilter m_filter;
+    SearchTally m_tally;
     std::unique_ptr<RecordMatches> m_records;
     LatestWork m_asking;  // the filter, of the next rows
     QTimer m_more;

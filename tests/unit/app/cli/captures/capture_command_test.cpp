@@ -517,7 +517,8 @@ TEST(Capture, WithoutKafkaOneRemarkClosesIt) {
     EXPECT_THAT(run.out, IsEmpty());
     EXPECT_THAT(run.err, HasSubstr("link type 105 is not supported"));
     EXPECT_THAT(run.err, HasSubstr("no Kafka traffic found in 1 packet and 0 TCP connections"));
-    EXPECT_THAT(runBscope({"capture", "-", "--filter", "api:Fetch"}, asInput(metadataTalk())).err, IsEmpty());
+    EXPECT_EQ(runBscope({"capture", "-", "--filter", "api:Fetch"}, asInput(metadataTalk())).err,
+              "No match in 2 exchanges\n");
 }
 
 TEST(Capture, SkippedTrafficIsReportedWithItsReason) {

@@ -26,10 +26,10 @@ TEST(WatchedGroups, WhoIsInAGroupAtFirstSight) {
         snapshot.news = timelines.takeNews();
         watched.print(snapshot);
         err.str("");
-        watched.printLiveStatus(poll, false);
+        watched.printLiveStatus(poll, false, [] { return std::vector<std::string>(); });
         return err.str();
     };
-    watched.printLiveStatus(poll, true);
+    watched.printLiveStatus(poll, true, [] { return std::vector<std::string>(); });
     EXPECT_EQ(err.str(), "bscope: group g does not exist yet\n");
     GroupEvent event;
     event.group = "g";

@@ -9,13 +9,38 @@
 namespace brokerscope {
 namespace {
 
-TEST(WordSearch, IgnoresTheCaseOfAsciiLettersOnly) {
-    EXPECT_TRUE(containsIgnoringCase("Card DECLINED", "d dec"));
-    EXPECT_TRUE(containsIgnoringCase("Zürich", "zü"));
-    EXPECT_FALSE(containsIgnoringCase("Zürich", "ZÜ"));
-    EXPECT_FALSE(containsIgnoringCase("{a}", "[a]"));
-    EXPECT_TRUE(containsIgnoringCase("a", ""));
-    EXPECT_FALSE(containsIgnoringCase("", ""));
+bool hasSearchedWord(std::string_view text, std::string_view word) {
+    return SearchedWord(word).isIn(text);
+}
+
+TEST(WordSearch, IgnoresCaseInEveryScript) {
+    EXPECT_TRUE(hasSearchedWord("Card DECLINED", "d dec"));
+    EXPECT_TRUE(hasSearchedWord("Zürich", "zü"));
+    EXPECT_TRUE(hasSearchedWord("Zürich", "ZÜ"));
+    EXPECT_TRUE(hasSearchedWord("\xff ΟΔΟΣ Москва", "οδος МОСКВА"));
+    EXPECT_TRUE(hasSearchedWord("Hauptstraße", "STRASSE"));
+    EXPECT_FALSE(hasSearchedWord("Zürich", "zu"));
+    EXPECT_FALSE(hasSearchedWord("{a}", "[a]"));
+    EXPECT_TRUE(hasSearchedWord("a", ""));
+    EXPECT_FALSE(hasSearchedWord("", ""));
+}
+
+TEST(WordSearch, ReadsTheEscapesOfJson) {
+    EXPECT_TRUE(hasSearchedWord("M\\u00DCller", "müller"));
+    EXPECT_TRUE(hasSearchedWord("a\\/b \\\"c\\\"", "a/b \"c\""));
+    EXPECT_TRUE(hasSearchedWord("\\ud83d\\ude00", "😀"));
+    EXPECT_TRUE(hasSearchedWord("C:\\new\\u12\\", "\\new\\u12\\"));
+    EXPECT_FALSE(hasSearchedWord("\\\\u0041", "A"));
+}
+
+TEST(TextPattern, StarsStandForAnyCharacters) {
+    for (const char* pattern : {"abcab", "*", "ab*ab", "a**b", "*ca*", "*b*b", "abcab*"}) {
+        EXPECT_TRUE(TextPattern(pattern, true).matches("abcab")) << pattern;
+    }
+    for (const char* pattern : {"", "abc", "abc*cab", "*B", "*ab*ab*ab*", "b*"}) {
+        EXPECT_FALSE(TextPattern(pattern, true).matches("abcab")) << pattern;
+    }
+    EXPECT_FALSE(TextPattern("a*", false).matches("ab"));
 }
 
 TEST(WordSearch, AgreesWithAComparisonAtEveryPosition) {
@@ -29,7 +54,7 @@ TEST(WordSearch, AgreesWithAComparisonAtEveryPosition) {
     for (int i = 0; i < 20'000; ++i) {
         const std::string text = randomText(random() % 40);
         const std::string word = randomText(1 + (random() % 4));
-        ASSERT_EQ(containsIgnoringCase(text, word), asciiLowered(text).find(asciiLowered(word)) != std::string::npos)
+        ASSERT_EQ(hasSearchedWord(text, word), asciiLowered(text).find(asciiLowered(word)) != std::string::npos)
             << ::testing::PrintToString(text) << ' ' << ::testing::PrintToString(word);
     }
 }

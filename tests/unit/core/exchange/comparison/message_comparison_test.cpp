@@ -106,12 +106,15 @@ TEST_F(MessageComparisonTest, AProducerIdAgainstNoneIsADifference) {
 
 TEST_F(MessageComparisonTest, AMissingTimeIsADifference) {
     EXPECT_THAT(compareBatches(R"({"baseTimestamp":-1})", R"({"baseTimestamp":5})"), Contains("baseTimestamp"));
-    const auto listOffsets = [](int time) {
+    for (const char* noTime : {R"({"baseTimestamp":1790000000})", R"({"baseTimestamp":0})"}) {
+        EXPECT_THAT(compareBatches(R"({"baseTimestamp":1790000000000})", noTime), Contains("baseTimestamp")) << noTime;
+    }
+    const auto listOffsets = [](std::int64_t time) {
         return messageFromJson("ListOffsetsRequest", 7,
                                fmt::format(R"({{"topics":[{{"partitions":[{{"timestamp":{}}}]}}]}})", time));
     };
     EXPECT_THAT(compare(listOffsets(-2), listOffsets(5)), ElementsAre("topics[0].partitions[0].timestamp"));
-    EXPECT_THAT(compare(listOffsets(4), listOffsets(5)), IsEmpty());
+    EXPECT_THAT(compare(listOffsets(1'790'000'000'004), listOffsets(1'790'000'000'005)), IsEmpty());
 }
 
 TEST_F(MessageComparisonTest, CompressedRecordsAreCompared) {

@@ -145,7 +145,7 @@ TEST(Filter, TimesNameAllMomentsThatTheyLast) {
          {"time:2023-11-15T00:13", "time:2023-11-15", "time:\"2023-11-15 00:13:20\"", "time>=2023-11-15T00:13:20",
           "time<=2023-11-15T00:13", "time:2023-11-14T22:13Z", "time>2023-11-14", "time<2023-11-16",
           "time<'2023-11-15 00:13:20.124'", "time:1700000000123", "time>1700000000122", "time:00:13", "time>=00:13:20",
-          "time<01:00", "time!=2023-11-14", "time!=00:14", "time~170"}) {
+          "time<01:00", "time!=2023-11-14", "time!=00:14", "time~170", "time:22:13Z", "time:07:13+09:00"}) {
         EXPECT_TRUE(holds(text, row)) << text;
     }
     for (const char* text : {"time:2023-11-14", "time>2023-11-15T00:13", "time<2023-11-15", "time:22:13",
@@ -218,6 +218,38 @@ TEST(Filter, WholeNumbersAreComparedExactly) {
     EXPECT_TRUE(holds("response.sessionId>9007199254740992", row));
 }
 
+TEST(Filter, NumbersAreExactInAnyNotation) {
+    const auto outcome = [](std::string_view number, FilterOperator op, std::string_view literal) {
+        return compareValue({FilterValue::Decimal{number}, {}, true}, op, FilterLiteral::make(literal, false));
+    };
+    EXPECT_EQ(outcome("52.520006599999995", FilterOperator::Equal, "52.520006599999995"), FilterOutcome::Match);
+    EXPECT_EQ(outcome("89014103211118510721", FilterOperator::Equal, "89014103211118510720"), FilterOutcome::Miss);
+    EXPECT_EQ(outcome("1000.0", FilterOperator::Equal, "1e3"), FilterOutcome::Match);
+    EXPECT_EQ(outcome("-0", FilterOperator::Equal, "0.0"), FilterOutcome::Match);
+    EXPECT_EQ(outcome("-1E+400", FilterOperator::Less, "-9e399"), FilterOutcome::Match);
+    EXPECT_EQ(outcome("1100", FilterOperator::Equal, "1.1s"), FilterOutcome::Match);
+    EXPECT_EQ(outcome("1790000000.5", FilterOperator::Greater, "2026-09-01"), FilterOutcome::Unknown);
+}
+
+TEST(Filter, WhatCannotBeEvaluatedIsNoMatchAndNoMiss) {
+    TestRow row = fetchRow();
+    row.values["request.rackId"] = {std::string("12 EUR")};
+    const auto outcome = [&row](const char* text) {
+        return Filter::parse(text, trafficVocabulary())->evaluate(row).outcome;
+    };
+    for (const char* text :
+         {"request.rackId>5", "-request.rackId>5", "request.rackId>5 api:Fetch", "api:Produce or request.rackId>5"}) {
+        EXPECT_EQ(outcome(text), FilterOutcome::Unknown) << text;
+    }
+    for (const char* text :
+         {"request.rackId>5 or api:Fetch", "unknown(request.rackId>5)", "-(request.rackId>5 api:Produce)"}) {
+        EXPECT_EQ(outcome(text), FilterOutcome::Match) << text;
+    }
+    for (const char* text : {"request.rackId>5 api:Produce", "unknown(api:Fetch)", "unknown (request.rackId>5)"}) {
+        EXPECT_EQ(outcome(text), FilterOutcome::Miss) << text;
+    }
+}
+
 TEST(Filter, SaysWhatIsWrongAndWhere) {
     EXPECT_EQ(refusal("api:Fetch (version"), "expected ) to close the ( at 10, found end of input @18+0");
     EXPECT_EQ(refusal("api:Fetch )"), "expected a name, a word or (, found \")\" @10+1");
@@ -240,8 +272,9 @@ TEST(Filter, NamesTheNearestRightName) {
     EXPECT_EQ(refusal("response.topics[].partitons[].errorCode:0"),
               "unknown field \"response.topics[].partitons[].errorCode\"; nearest: "
               "response.topics[].partitions[].errorCode @0+39");
-    EXPECT_EQ(refusal("request.topics.name:a"),
-              "unknown field \"request.topics.name\"; nearest: request.topics[].name @0+19");
+    EXPECT_EQ(refusal("request.topics.name:a"), "accepted");
+    EXPECT_EQ(refusal("request.protocols.metadata.topic:a"),
+              "unknown field \"request.protocols.metadata.topic\"; nearest: request.protocols.metadata.topics @0+32");
     EXPECT_EQ(refusal("response.topics[].errorCode:NOT_CORDINATOR"),
               "response.topics[].errorCode: \"NOT_CORDINATOR\" is not an error code name or number; nearest: "
               "NOT_COORDINATOR @28+14");
@@ -273,7 +306,7 @@ TEST(Filter, LimitsOfDepthAndLength) {
               "expected at most 64 nested parentheses and negations, found \"api:Fe");
     EXPECT_TRUE(Filter::parse(fmt::format("{:->5000}api:Fetch", ""), trafficVocabulary()).error().where.has_value());
     EXPECT_EQ(refusal(std::string(Filter::kLongest + 1, 'a')), "expected at most 10000 bytes, found 10001 @10000+1");
-    // Stars cost no more than text times pattern.
+    // Stars cost no more than text plus pattern.
     TestRow row;
     row.values["topic"] = {std::string(5000, 'a')};
     std::string stars;

@@ -1,9 +1,9 @@
 // A search must find what plain evaluation finds on complete rows: no literal is looked for first, every text column is
 // visited, and the fields of internal topics come from trees.
+#include "core/exchange/document/path_values.h"
 #include "core/payloads/payload_decoder.h"
 #include "core/payloads/schema_store.h"
 #include "core/records/record_trees.h"
-#include "core/value/filter/path_values.h"
 #include "core/workbench/topics/record_filter.h"
 #include "tests/unit/core/workbench/topics/random_records.h"
 
@@ -34,31 +34,22 @@ public:
         const TopicRecord record = m_reader.read(*topic, view.key, view.value);
         const bool isKey = path.steps.front().name == "key";
         const TopicRecordPart& part = isKey ? record.key : record.value;
-        if (part.layout != nullptr) {
-            const ByteView content = (isKey ? view.key : view.value).bytes;
-            const auto bytes = std::make_shared<const ByteBuffer>(content.begin(), content.end());
-            const ByteSpan span{BufferId::Main, part.fieldsAt, bytes->size() - part.fieldsAt};
-            FilterPath inner = path;
-            inner.steps.erase(inner.steps.begin());
-            visitPathValues(NodeRef::root(decodeWithin(part.layout, bytes, span, {})), inner, &m_reader.registry(),
-                            visit);
+        if (part.layout == nullptr || (isKey ? view.key : view.value).isMissing) {
+            m_fields.visitPath(path, visit);
+            return;
         }
+        const ByteView content = (isKey ? view.key : view.value).bytes;
+        const auto bytes = std::make_shared<const ByteBuffer>(content.begin(), content.end());
+        const ByteSpan span{BufferId::Main, part.fieldsAt, bytes->size() - part.fieldsAt};
+        const NestedOpener opener(m_reader.registry());
+        visitPathValues(NodeRef::root(decodeWithin(part.layout, bytes, span, {})), PathSteps(path.steps).subspan(1),
+                        {&opener, {}}, visit);
     }
 
 private:
     const TopicRowFields& m_fields;
     TopicRecordReader m_reader;
 };
-
-std::string filterValueSample(const FilterValue& value) {
-    if (const auto* text = std::get_if<std::string_view>(&value.value)) {
-        return std::string(*text);
-    }
-    if (const auto* number = std::get_if<std::int64_t>(&value.value)) {
-        return std::to_string(*number);
-    }
-    return value.label.empty() ? "null" : std::string(value.label);
-}
 
 // Writes filters whose literals are parts of what the rows show, so that many of them match.
 class RandomFilters {
@@ -82,7 +73,9 @@ private:
         m_fields.setRow(m_rows, m_rows.rows[m_random.below(m_rows.rows.size())]);
         std::vector<std::string> samples;
         const auto take = [&samples](const FilterValue& value) {
-            samples.push_back(filterValueSample(value));
+            if (value.isLeaf()) {
+                samples.push_back(writtenValue(value));
+            }
             return false;
         };
         if (const auto column = topicRowVocabulary().columnIndex(name)) {

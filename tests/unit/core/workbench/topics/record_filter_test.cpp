@@ -93,10 +93,10 @@ TEST(RecordFilter, AValueIsNotDecodedIfTheKeyDecides) {
     RecordFilter filter(parseRowFilter("value.a:x key:wanted", context).value(), context);
     matchesIn(filter, sealed(WrittenBatch{{plainRecord("other", cutAvro)}}, 0));
     EXPECT_EQ(lookups, 0);
-    EXPECT_EQ(filter.faults(), 0U);
+    EXPECT_EQ(filter.tally().unknown(), 0U);
     matchesIn(filter, sealed(WrittenBatch{{plainRecord("wanted", cutAvro)}}, 1));
     EXPECT_GT(lookups, 0);
-    EXPECT_EQ(filter.faults(), 1U);
+    EXPECT_EQ(filter.tally().unknown(), 1U);
 }
 
 TEST(RecordFilter, AHeaderOfFourOrEightBytesAlsoMatchesItsNumber) {

@@ -80,7 +80,8 @@ TEST(TopicRowFields, FieldsOfKeyAndValueByTheirPaths) {
     const auto piece = offsetsPiece();
     EXPECT_THAT(found(kOffsets, piece, "key.topic:orders value.offset>10"), ElementsAre(0));
     EXPECT_THAT(found(kOffsets, piece, "key.memberId:c-3"), ElementsAre(2));
-    EXPECT_THAT(found(kOffsets, piece, "value.nothing:1"), IsEmpty());
+    EXPECT_THAT(found(kOffsets, piece, "value.generation:77"), IsEmpty());
+    EXPECT_EQ(parseRowFilter("value.nothing:1", kOffsets).error().id, MessageId::UnknownField);
 }
 
 TEST(TopicRowFields, WordsAreLookedForInKeyAndValue) {

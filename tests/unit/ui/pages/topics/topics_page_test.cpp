@@ -27,6 +27,7 @@
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topic_tabs.h"
 #include "ui/parts/filter_field.h"
+#include "ui/parts/unknown_results_bar.h"
 #include "ui/style/application_style.h"
 #include "ui/widgets/empty_page.h"
 #include "ui/widgets/message_bar.h"
@@ -187,6 +188,20 @@ TEST_F(TopicsPageTest, OrdinaryRecordsAreTextJsonOrHex) {
     page.detail().writing().setCurrentIndex(0);
     page.rows().table().setCurrentIndex(rows().index(1, 0));
     EXPECT_TRUE(QTest::qWaitFor([&] { return page.detail().text().contains(QLatin1String("schema ID 9")); }));
+}
+
+TEST_F(TopicsPageTest, WhatAFilterCannotEvaluateIsCountedAndCanBeListed) {
+    openLogs();
+    readTopic(QStringLiteral("__consumer_offsets"));
+    page.rows().setFilterText(QStringLiteral("value.offset>2026-01-01"));
+    const auto* bar = page.findChild<UnknownResultsBar*>();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return bar->cause().startsWith(u"1 record could not be evaluated"); }));
+    EXPECT_EQ(page.rows().countText().toStdString(), "No match in 1 of 2 records of 1 partition");
+    bar->findChild<QPushButton*>()->click();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return rows().rowCount() == 1; }));
+    EXPECT_TRUE(bar->isHidden());
+    page.rows().setFilterText(QStringLiteral("group:biling"));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return page.rows().countText().contains(uR"(Did you mean "billing"?)"); }));
 }
 
 TEST_F(TopicsPageTest, FiltersAreReadAsTheyAreTyped) {

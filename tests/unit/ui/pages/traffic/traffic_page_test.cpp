@@ -9,6 +9,7 @@
 #include "ui/models/message/record_table_model.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/record_search_bar.h"
+#include "ui/parts/unknown_results_bar.h"
 #include "ui/style/palette.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/tables/list_placeholder.h"
@@ -74,7 +75,7 @@ TEST_F(TrafficPageTest, nothingIsSaidToPassNotBeforeAllWereLookedAt) {
     const auto* placeholder = page.table().findChild<ListPlaceholder*>();
     ASSERT_GT(page.model().waitingCount(), 0U);
     EXPECT_THAT(placeholder->text().toStdString(), ::testing::StartsWith("Filtering"));
-    EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text() == u"No exchanges match the filter."; }));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text() == u"No match in 1 exchange"; }));
 }
 
 // Produce v3 for t-0, with a compressed batch of the values apple and plum.
@@ -107,7 +108,9 @@ TEST_F(TrafficPageTest, aWordIsFoundInRecordsOnRequestAndOpensOnItsRecord) {
     ASSERT_TRUE(QTest::qWaitFor([&] { return bar.isVisible(); }));
     bar.findChild<QPushButton*>()->click();
     ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().shownCount() == 1 && page.model().waitingCount() == 0; }));
-    EXPECT_EQ(bar.cause(), u"Records were not searched in 1 exchange: not stored.");
+    const auto* unknown = page.findChild<UnknownResultsBar*>();
+    EXPECT_EQ(unknown->cause().toStdString(),
+              "1 exchange could not be evaluated (frame 2: its records are not stored).");
     page.choose(ExchangeId{1});
     EXPECT_TRUE(QTest::qWaitFor([&] {
         const RecordsPane& pane = page.exchange().inspector().recordsPane();
@@ -116,6 +119,10 @@ TEST_F(TrafficPageTest, aWordIsFoundInRecordsOnRequestAndOpensOnItsRecord) {
     }));
     EXPECT_TRUE(page.exchange().showsRequest());
     EXPECT_EQ(page.exchange().inspector().recordsPane().model().columns().front().title, u"Offset in batch");
+    unknown->findChild<QPushButton*>()->click();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.model().indexOf(ExchangeId{2}).isValid(); }));
+    EXPECT_EQ(page.model().shownCount(), 1U);
+    EXPECT_FALSE(unknown->isVisible());
 }
 
 TEST_F(TrafficPageTest, anExchangeThatIsNotListedYetIsSelectedWhenItsRowAppears) {

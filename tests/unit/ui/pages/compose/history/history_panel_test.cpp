@@ -105,7 +105,7 @@ TEST_F(HistoryPanelTest, AnEmptyListSaysWhy) {
     panel->setFilterText(QStringLiteral("api:Fetch"));
     EXPECT_EQ(placeholder->text(), QString()) << "it has not looked yet";
     ASSERT_TRUE(waitForRows(0));
-    EXPECT_EQ(placeholder->text(), u"No requests match the filter.");
+    EXPECT_EQ(placeholder->text().toStdString(), "No match in 1 request");
 }
 
 TEST_F(HistoryPanelTest, AFilterFindsWhatItAsksFor) {

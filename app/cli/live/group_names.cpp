@@ -1,4 +1,4 @@
-#include "app/cli/groups/group_names.h"
+#include "app/cli/live/group_names.h"
 
 #include "core/workbench/client/cluster_client.h"
 

@@ -1,8 +1,10 @@
 #pragma once
 
-#include "core/value/json_reader_document.h"
-
+#include <compare>
+#include <cstdint>
 #include <optional>
+#include <string>
+#include <string_view>
 
 namespace brokerscope {
 
@@ -20,6 +22,11 @@ public:
 
     std::optional<std::int64_t> toInt64() const;
     std::optional<std::uint64_t> toUint64() const;
+    double nearestDouble() const;  // infinite or 0 where it is out of range
+
+    // Times `factor` and times 10^exponent.
+    ExactNumber scaled(std::uint32_t factor, int exponent) const;
+    std::strong_ordering compare(const ExactNumber& other) const;
 
 private:
     std::optional<std::uint64_t> magnitude() const;
@@ -28,15 +35,5 @@ private:
     std::string m_digits;  // without leading zeros; empty for 0
     std::int64_t m_exponent = 0;
 };
-
-// The bits of the IEEE 754 number of `size` 4 or 8 that is nearest to a number's text, or of "NaN", "Infinity" and
-// "-Infinity". Nothing where it would become infinite or 0, and for a whole number without an exponent that would be
-// read back as another.
-std::optional<std::uint64_t> realBits(std::string_view text, std::size_t size);
-
-// Of a number from an exact parseJson(); empty for any other value.
-std::string numberText(const JsonValue& value);
-// "expected TYPE, found VALUE". `takesNumbers`: so a number was refused for its digits, and the text says that.
-std::string mismatchText(std::string_view expected, const JsonValue& found, bool takesNumbers);
 
 }  // namespace brokerscope

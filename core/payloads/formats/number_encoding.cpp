@@ -1,6 +1,4 @@
-#include "core/payloads/formats/exact_number.h"
-
-#include "core/base/strings/parse_integer.h"
+#include "core/payloads/formats/number_encoding.h"
 
 #include <algorithm>
 #include <array>
@@ -17,19 +15,6 @@ namespace {
 
 // DBL_MAX has 309.
 constexpr std::size_t kMaxRealDigits = 310;
-
-bool isDigitString(std::string_view text) {
-    return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
-}
-
-// True: it was a minus.
-bool removeSign(std::string_view& text) {
-    const bool isNegative = text.starts_with('-');
-    if (isNegative || text.starts_with('+')) {
-        text.remove_prefix(1);
-    }
-    return isNegative;
-}
 
 template <typename Real>
 bool readsBackAs(Real real, const std::string& digits) {
@@ -72,72 +57,6 @@ std::optional<Real> nearestReal(std::string_view text) {
 }
 
 }  // namespace
-
-std::optional<ExactNumber> ExactNumber::parse(std::string_view text) {
-    ExactNumber number;
-    number.m_isNegative = removeSign(text);
-    if (const std::size_t mark = text.find_first_of("eE"); mark != std::string_view::npos) {
-        std::string_view digits = text.substr(mark + 1);
-        const bool isNegative = removeSign(digits);
-        const auto exponent = parseDigits<std::int32_t>(digits);
-        if (!exponent) {
-            return std::nullopt;
-        }
-        number.m_exponent = isNegative ? -*exponent : *exponent;
-        text = text.substr(0, mark);
-    }
-    number.m_digits = text;
-    if (const std::size_t point = text.find('.'); point != std::string_view::npos) {
-        number.m_digits.erase(point, 1);
-        number.m_exponent -= static_cast<std::int64_t>(number.m_digits.size() - point);
-    }
-    if (!isDigitString(number.m_digits)) {
-        return std::nullopt;
-    }
-    number.m_digits.erase(0, number.m_digits.find_first_not_of('0'));
-    return number;
-}
-
-bool ExactNumber::isWhole() const {
-    return m_exponent >= 0 || unscaled(0, m_digits.size()).has_value();
-}
-
-std::optional<std::string> ExactNumber::unscaled(std::int64_t scale, std::size_t maxDigits) const {
-    if (m_digits.empty()) {
-        return m_digits;
-    }
-    const std::int64_t size = std::ssize(m_digits) + m_exponent + scale;
-    const auto significant = static_cast<std::int64_t>(m_digits.find_last_not_of('0') + 1);
-    if (size < significant || std::cmp_greater(size, maxDigits)) {
-        return std::nullopt;
-    }
-    std::string digits = m_digits;
-    digits.resize(static_cast<std::size_t>(size), '0');
-    return digits;
-}
-
-std::optional<std::uint64_t> ExactNumber::magnitude() const {
-    const auto digits = unscaled(0, std::numeric_limits<std::uint64_t>::digits10 + 1);
-    if (!digits) {
-        return std::nullopt;
-    }
-    if (digits->empty()) {
-        return 0;
-    }
-    return parseInteger<std::uint64_t>(*digits);
-}
-
-std::optional<std::int64_t> ExactNumber::toInt64() const {
-    const auto value = magnitude();
-    if (!value || *value > std::uint64_t{INT64_MAX} + (m_isNegative ? 1U : 0U)) {
-        return std::nullopt;
-    }
-    return static_cast<std::int64_t>(m_isNegative ? 0 - *value : *value);
-}
-
-std::optional<std::uint64_t> ExactNumber::toUint64() const {
-    return m_isNegative && !m_digits.empty() ? std::nullopt : magnitude();
-}
 
 std::optional<std::uint64_t> realBits(std::string_view text, std::size_t size) {
     if (size == sizeof(float)) {
