@@ -20,7 +20,7 @@ list(GET kafka_releases -1 oldest)
 set(stop_cost 10000)
 
 # Every folder under tests that holds a CMakeLists.txt; those that need Qt say so themselves.
-set(patterns unit/ui/* unit/app/* fuzz kafka gui architecture compatibility library lint literals secure faults logs payloads proxy routing scenarios scripts standard_input)
+set(patterns unit/ui/* unit/app/* fuzz kafka gui architecture compatibility library lint literals secure faults filters logs payloads proxy routing scenarios scripts standard_input)
 if(BROKERSCOPE_CORE_TESTS)
   list(APPEND patterns unit/core/* conformance cases)
 endif()
