@@ -64,6 +64,9 @@ void RecordingSelection::readAll(const Take& take) {
     if (m_search.unknown() > 0) {
         m_diagnostics.push_back({{Severity::Error, MessageId::Other, {m_search.unknownText("exchange")}, {}, {}}});
     }
+    if (!m_options.filter.isEmpty() && m_search.matches() == 0) {
+        m_diagnostics.push_back({{Severity::Note, MessageId::Other, {m_search.noMatchText("exchange")}, {}, {}}});
+    }
 }
 
 std::shared_ptr<const TopicNames> RecordingSelection::topicNames(std::uint32_t run) const {

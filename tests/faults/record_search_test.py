@@ -11,6 +11,8 @@ from bscope import bscope
 from fake_cluster import FakeCluster, Partition
 from masked_records_test import SECRET, compressed
 
+SAMPLES = Path(__file__).parents[2] / "resources/samples"
+
 
 class RecordSearch(unittest.TestCase):
     def record(self, *batches):
@@ -112,14 +114,18 @@ class Outcomes(unittest.TestCase):
     def test_an_empty_result_says_what_was_searched(self):
         result = self.run_on("t", [[(None, b"a")] * 400] * 3, "fetch", "t", "--filter", "time>13:12 time<13:13")
         self.assertEqual((result.stdout, result.returncode), ("", 0))
-        self.assertIn("No match in 1,200 records of 3 partitions\ntime>13:12 starts after all of 13:12", result.stderr)
+        self.assertIn("No match in 1,200 records of 3 partitions\ntime>13:12 skips all of 13:12", result.stderr)
         self.assertIn("UTC", result.stderr)
+
+    def test_a_folder_is_not_taken_for_searched(self):
+        result = bscope("dump", SAMPLES / "shop-orders-0", "--filter", "value.status:PAID")
+        self.assertEqual((result.stdout, result.returncode), ("", 2))
 
     def test_a_misspelled_group_gets_a_suggestion(self):
         found, status, messages = self.offsets([logs.offset_commit("payments", "t")], "--filter", "group:paymnets")
         self.assertEqual((found, status), ([], 0))
         self.assertIn('Did you mean "payments"?', messages)
-        sample = Path(__file__).parents[2] / "resources/samples/__consumer_offsets-0"
+        sample = SAMPLES / "__consumer_offsets-0"
         for status, *arguments in (
             (0, "offsets", "--group", "biling", "--file"),
             (1, "offsets", "--state", "--group", "biling", "--file"),

@@ -175,7 +175,7 @@ class SchemaFiles(PayloadTest):
         self.write("1.avsc", counter("cents"))
         self.write("2.avsc", counter("euros"))
         values = [framed(1, b"\2"), framed(2, b"\4")]
-        for text, status in (("value.euros:9", 0), ("value.euro:9", 2)):
+        for text, status in (("value.euros:9", 0), ("-value.euro:9", 2), ("value.euro:9", 2)):
             self.decode(values, "--schema-registry", self.folder, "--filter", text)
             self.assertEqual(self.result.returncode, status, text)
         self.assertIn("nearest: value.euros", self.result.stderr)

@@ -119,6 +119,13 @@ const InternalTopicFacts* commonInternalTopic(const CommandContext& context, con
 }
 
 int dumpFiles(const CommandContext& context, const DumpOptions& options, const SegmentOptions& segment) {
+    const auto isFolder = [&context](const std::string& path) {
+        return inspectInput(path, context.limits).value_or(InputInfo()).isFolder;
+    };
+    if (!segment.filter.isEmpty() && !segment.batchesOnly && std::ranges::any_of(options.files, isFolder)) {
+        return context.fail(kUsageError,
+                            "--filter searches segments, and a folder is only listed: name its .log files");
+    }
     DumpRun dump(context, segment);
     for (const std::string& path : options.files) {
         if (options.files.size() > 1 && !segment.isJson) {

@@ -12,11 +12,11 @@ int reportSearch(const CommandContext& context, const Filter& filter, const Sear
         status = context.fail(kDataError, fmt::format("--filter: {}. To list them, use --filter {}",
                                                       tally.unknownText(noun), shellWord(filter.textOfUnknown())));
     }
-    if (tally.matches() > 0) {
-        return status;
-    }
     if (const std::string error = tally.schemaError(); !error.empty() && status == kDone) {
         return context.fail(kUsageError, "--filter: " + error);
+    }
+    if (tally.matches() > 0) {
+        return status;
     }
     context.remark(tally.noMatchText(noun));
     for (const std::string& sentence : tally.advice(filter)) {

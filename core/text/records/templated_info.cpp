@@ -200,12 +200,15 @@ private:
         return infoList(texts, texts.size());
     }
 
-    static std::string namesOf(const NodeRef& member) {
+    static std::string namesOf(const std::string& id, const NodeRef& member) {
         std::string names;
         for (const char* field : {"memberId", "clientId", "instanceId", "groupInstanceId", "clientHost"}) {
             if (const auto name = textField(member, field); name && !name->empty()) {
                 names.append(*name, static_cast<std::size_t>(name->starts_with('/'))) += '\n';
             }
+        }
+        if (const auto clientId = textField(member, "clientId"); clientId && !id.empty()) {
+            names.append(infoMemberName(id, *clientId)) += '\n';
         }
         return names;
     }
@@ -213,7 +216,7 @@ private:
     // Only a member's metadata record has its names. The others have its id alone.
     void noteMemberNames() {
         if (const auto id = m_key.isValid() ? textField(m_key, "memberId") : std::nullopt) {
-            if (const std::string names = m_value.isValid() ? namesOf(m_value) : ""; !names.empty()) {
+            if (const std::string names = m_value.isValid() ? namesOf(*id, m_value) : ""; !names.empty()) {
                 m_members.footprint += m_members.names.contains(*id) ? 0 : kSeenMemberBytes + id->size() + names.size();
                 m_members.names[*id] = names;
             }
@@ -222,7 +225,7 @@ private:
             }
         } else if (m_value.isValid()) {
             for (const NodeRef& member : elementsField(m_value, "members")) {
-                m_members.namesInLastRecord += namesOf(member);
+                m_members.namesInLastRecord += namesOf(textField(member, "memberId").value_or(""), member);
             }
         }
     }

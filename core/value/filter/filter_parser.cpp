@@ -383,7 +383,11 @@ Result<FilterTest> FilterParser::namedTest(std::string_view name, std::size_t na
     }
     std::vector<std::string> names;
     std::ranges::transform(m_vocabulary.columns, std::back_inserter(names), &FilterColumn::name);
-    return placed(unknownFieldError(std::string(name), names), nameAt, name.size());
+    Error error = unknownFieldError(std::string(name), names);
+    if (error.arguments.back().empty() && m_vocabulary.hasMessagePaths) {
+        error.arguments.back() = "; the path of a record's field begins with key. or value.";
+    }
+    return placed(std::move(error), nameAt, name.size());
 }
 
 Result<FilterTest> FilterParser::pathTest(std::string_view name, std::size_t nameAt) const {

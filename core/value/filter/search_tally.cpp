@@ -19,16 +19,22 @@ std::string groupedCount(std::uint64_t count, std::string_view noun) {
 
 std::string nameAdvice(const FilterTest& test, const std::vector<std::string>& names) {
     const auto isMeant = [&test](const std::string& name) { return test.literal.pattern.matches(name); };
-    if (test.op != FilterOperator::Equal || std::ranges::any_of(names, isMeant)) {
+    const bool isMember = test.name == "member";
+    const bool isFound = std::ranges::any_of(names, isMeant);
+    if (isMember && isFound) {
+        return "member matches no offset commit, because Kafka does not record who sent it";
+    }
+    if (isFound || test.op != FilterOperator::Equal) {
         return {};
     }
-    if (const std::string question = didYouMean(test.literal.text, names); !question.empty()) {
-        return fmt::format(R"(No {} "{}" was found. {})", test.name, test.literal.text, question);
+    std::string question = didYouMean(test.literal.text, names);
+    if (question.empty() && isMember) {
+        question = "Kafka records no pod or host name: use its IP address, client.id or group.instance.id";
     }
-    if (test.name == "member") {
-        return "member is a member ID, client.id, group.instance.id or address. Kafka records no other name";
+    if (question.empty()) {
+        return {};
     }
-    return {};
+    return fmt::format(R"(No {} "{}" was found. {})", test.name, test.literal.text, question);
 }
 
 std::string timeAdvice(const FilterTest& test) {
@@ -36,14 +42,15 @@ std::string timeAdvice(const FilterTest& test) {
     if (!literal.time || test.op != FilterOperator::Greater || literal.time->toMs - literal.time->fromMs <= 1) {
         return {};
     }
-    return fmt::format("{0}>{1} starts after all of {1}, and >= would include it", test.name, literal.text);
+    return fmt::format("{0}>{1} skips all of {1}. To include it, write {0}>={1}", test.name, literal.text);
 }
 
 }  // namespace
 
 FilterResult SearchTally::evaluate(const Filter& filter, const FieldSource& source) {
     TestObserver observer;
-    if (m_matches == 0) {
+    const auto lacksPath = [](const TestNotes& notes) { return !notes.isPathPossible && !notes.schemaError.empty(); };
+    if (m_matches == 0 || std::ranges::any_of(m_notes, lacksPath)) {
         observer = [this](const FilterTest& test, const FilterValue& value) { observe(test, value); };
     }
     return filter.evaluate(source, observer);
@@ -55,9 +62,7 @@ bool SearchTally::count(const FilterResult& result, const RowPosition& place) {
         return false;
     }
     addMisses(1, place.partition);
-    if (result.outcome == FilterOutcome::Match && m_matches++ == 0) {
-        m_notes.clear();
-    }
+    m_matches += static_cast<std::uint64_t>(result.outcome == FilterOutcome::Match);
     return result.outcome == FilterOutcome::Match;
 }
 
@@ -134,7 +139,7 @@ std::string SearchTally::noMatchText(std::string_view noun) const {
 
 std::string SearchTally::schemaError() const {
     for (const TestNotes& notes : m_notes) {
-        if (m_matches == 0 && !notes.isPathPossible && !notes.schemaError.empty()) {
+        if (!notes.isPathPossible && !notes.schemaError.empty()) {
             return "in the schemas of these records: " + notes.schemaError;
         }
     }
@@ -166,15 +171,17 @@ std::vector<std::string> SearchTally::advice(const Filter& filter, const std::ve
 }
 
 std::string noMatchText(std::uint64_t searched, std::uint64_t unknown, std::string_view noun, std::size_t partitions) {
-    std::string text = "No match in ";
-    if (unknown > 0 && unknown <= searched) {
-        text += fmt::format("{} of ", fmt::group_digits(searched - unknown));
-    }
-    text += groupedCount(searched, noun);
+    std::string where;
     if (partitions > 0) {
-        text += " of " + groupedCount(partitions, "partition");
+        where = " of " + groupedCount(partitions, "partition");
     }
-    return text;
+    if (unknown == 0) {
+        return fmt::format("No match in {}{}", groupedCount(searched, noun), where);
+    }
+    if (unknown >= searched) {
+        return fmt::format("No {} could be evaluated", noun);
+    }
+    return fmt::format("No match in the {}{} that could be evaluated", groupedCount(searched - unknown, noun), where);
 }
 
 std::string didYouMean(const std::string& name, const std::vector<std::string>& known) {

@@ -3,6 +3,7 @@
 #include "core/capture/exchange_fields.h"
 #include "core/capture/history_search.h"
 #include "core/capture/identify/exchange_cause.h"
+#include "ui/models/base/local_zone.h"
 #include "ui/models/base/value_format.h"
 #include "ui/pages/compose/history/history_model.h"
 #include "ui/pages/compose/history/request_history.h"
@@ -233,7 +234,9 @@ void HistoryPanel::search() {
     m_typing.stop();
     m_ticking.stop();
     m_searching.cancel();
-    auto filter = Filter::parse(m_filter->text().toStdString(), exchangeVocabulary(m_context.registry()));
+    FilterVocabulary vocabulary = exchangeVocabulary(m_context.registry());
+    vocabulary.zone = localZone();
+    auto filter = Filter::parse(m_filter->text().toStdString(), vocabulary);
     m_filter->setProblem(filter ? nullptr : &filter.error());
     const auto& file = m_history.file();
     if (!filter || !file) {

@@ -77,16 +77,21 @@ private:
     }
 
     QStringList advice(const QStringList& groups) const {
-        if (m_rows.matchCount() > 0 || m_rows.waitingCount() > 0 || m_coverage.progress == RowProgress::Reading) {
+        if (m_rows.waitingCount() > 0 || m_coverage.progress == RowProgress::Reading) {
+            return {};
+        }
+        if (const std::string error = tally().schemaError(); !error.empty()) {
+            return {visibleText(QString::fromStdString(error))};
+        }
+        if (m_rows.matchCount() > 0) {
             return {};
         }
         std::vector<std::string> names;
         std::ranges::transform(groups, std::back_inserter(names), &QString::toStdString);
-        QStringList sentences{QString::fromStdString(tally().schemaError())};
+        QStringList sentences;
         for (const std::string& sentence : tally().advice(m_search.filter, names)) {
             sentences.append(visibleText(QString::fromStdString(sentence)));
         }
-        sentences.removeAll(QString());
         return sentences;
     }
 

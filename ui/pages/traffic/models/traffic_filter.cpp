@@ -1,5 +1,6 @@
 #include "ui/pages/traffic/models/traffic_filter.h"
 
+#include "ui/models/base/local_zone.h"
 #include "ui/pages/traffic/models/filter_texts.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 
@@ -104,6 +105,7 @@ bool hasMarks(const QString& text) {
 FilterVocabulary trafficVocabulary(const SchemaRegistry& registry) {
     const FilterVocabulary captures = exchangeVocabulary(registry);
     FilterVocabulary vocabulary = captures;
+    vocabulary.zone = localZone();
     vocabulary.columns.clear();
     for (const std::size_t column : columnsOfCaptures()) {
         vocabulary.columns.push_back(captures.columns[column]);

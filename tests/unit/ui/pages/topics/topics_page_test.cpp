@@ -196,7 +196,7 @@ TEST_F(TopicsPageTest, WhatAFilterCannotEvaluateIsCountedAndCanBeListed) {
     page.rows().setFilterText(QStringLiteral("value.offset>2026-01-01"));
     const auto* bar = page.findChild<UnknownResultsBar*>();
     ASSERT_TRUE(QTest::qWaitFor([&] { return bar->cause().startsWith(u"1 record could not be evaluated"); }));
-    EXPECT_EQ(page.rows().countText().toStdString(), "No match in 1 of 2 records of 1 partition");
+    EXPECT_EQ(page.rows().countText().toStdString(), "No match in the 1 record of 1 partition that could be evaluated");
     bar->findChild<QPushButton*>()->click();
     ASSERT_TRUE(QTest::qWaitFor([&] { return rows().rowCount() == 1; }));
     EXPECT_TRUE(bar->isHidden());

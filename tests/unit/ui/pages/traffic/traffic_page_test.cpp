@@ -78,6 +78,13 @@ TEST_F(TrafficPageTest, nothingIsSaidToPassNotBeforeAllWereLookedAt) {
     EXPECT_TRUE(QTest::qWaitFor([&] { return placeholder->text() == u"No match in 1 exchange"; }));
 }
 
+TEST_F(TrafficPageTest, timesOfAFilterAreLocal) {
+    const ZoneOffset zone = trafficVocabulary(SchemaRegistry::embedded()).zone;
+    ASSERT_TRUE(zone);
+    constexpr std::int64_t kSomeTimeMs = 1'790'000'000'000;
+    EXPECT_EQ(zone(kSomeTimeMs), QDateTime::fromMSecsSinceEpoch(kSomeTimeMs).offsetFromUtc() * 1000);
+}
+
 // Produce v3 for t-0, with a compressed batch of the values apple and plum.
 Exchange producedFruit(bool isStored) {
     std::vector<NewRecord> records(2);
