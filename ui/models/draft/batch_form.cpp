@@ -7,6 +7,8 @@
 #include <span>
 #include <unordered_map>
 
+#include <algorithm>
+
 namespace brokerscope {
 namespace {
 
