@@ -89,12 +89,15 @@ class Outcomes(unittest.TestCase):
         """The partitions are lists of keys and values."""
         with FakeCluster() as cluster:
             cluster.topics[topic] = [
-                Partition(batches=[logs.batch(offset, *record) for offset, record in enumerate(records)]) for records in partitions
+                Partition(batches=[logs.batch(offset, *record) for offset, record in enumerate(records)])
+                for records in partitions
             ]
             return bscope("-b", cluster.address, *arguments)
 
     def fetch(self, values, text, *arguments):
-        result = self.run_on("t", [[(None, value) for value in values]], "fetch", "t", "--print", "%o ", "--filter", text, *arguments)
+        result = self.run_on(
+            "t", [[(None, value) for value in values]], "fetch", "t", "--print", "%o ", "--filter", text, *arguments
+        )
         return result.stdout.split(), result.returncode, result.stderr
 
     def offsets(self, records, *arguments):

@@ -180,7 +180,10 @@ class SchemaFiles(PayloadTest):
             self.assertEqual(self.result.returncode, status, text)
         self.assertIn("nearest: value.euros", self.result.stderr)
         self.write("crate.proto", CRATE)
-        for choice, text, nearest in (("1.avsc", "value.cent", "value.cents"), ("crate.proto:Crate", "value.tag.a:b", "value.tags.a")):
+        for choice, text, nearest in (
+            ("1.avsc", "value.cent", "value.cents"),
+            ("crate.proto:Crate", "value.tag.a:b", "value.tags.a"),
+        ):
             self.decode([], "--value-as", self.folder / choice, "--filter", text)
             self.assertEqual(self.result.returncode, 2)
             self.assertIn("nearest: " + nearest, self.result.stderr)

@@ -193,7 +193,7 @@ TEST_F(TopicsPageTest, OrdinaryRecordsAreTextJsonOrHex) {
 TEST_F(TopicsPageTest, WhatAFilterCannotEvaluateIsCountedAndCanBeListed) {
     openLogs();
     readTopic(QStringLiteral("__consumer_offsets"));
-    page.rows().setFilterText(QStringLiteral("value.offset>2026-01-01"));
+    page.rows().setFilterText(QStringLiteral("value.offset>=2026-01-01"));
     const auto* bar = page.findChild<UnknownResultsBar*>();
     ASSERT_TRUE(QTest::qWaitFor([&] { return bar->cause().startsWith(u"1 record could not be evaluated"); }));
     EXPECT_EQ(page.rows().countText().toStdString(), "No match in the 1 record of 1 partition that could be evaluated");
