@@ -47,10 +47,10 @@ public:
     // "No match in 1,204 records of 3 partitions"
     std::string noMatchText(std::string_view noun) const;
 
-    // The next two are for a search without a match. A path that no schema of the searched records can have; empty:
-    // none.
+    // A path that no schema of the searched records can have; empty: none.
     std::string schemaError() const;
-    // What the filter may have been meant to say. `groups` are known besides those that the search met.
+    // For a search without a match: what the filter may have been meant to say. `groups` are known besides those that
+    // the search met.
     std::vector<std::string> advice(const Filter& filter, const std::vector<std::string>& groups = {}) const;
 
 private:
