@@ -37,7 +37,7 @@ constexpr std::array kUnits{UnitRow{"", FilterLiteral::Unit::None, 1},
 constexpr std::array<std::string_view, 7> kOperatorTexts{":", "!=", "<", "<=", ">", ">=", "~"};
 constexpr std::string_view kDecimalDigits = "0123456789";
 
-// How a value stands to a literal. Unordered: they differ, and neither is less. Nothing: it cannot be told.
+// How a value stands to a literal. Unordered: they differ, and neither is less. Empty: the order is unknown.
 using ValueOrder = std::optional<std::partial_ordering>;
 
 bool inRelation(FilterOperator op, std::partial_ordering order) {

@@ -29,7 +29,7 @@ struct PathSchema {
 // The fields of a definition, with the structures that its bytes fields may hold.
 PathSchema messageSchema(const SchemaRegistry& registry, const MessageSpec& message);
 // Those of all requests, all responses or the request header, in every release. Definitions are parsed as far as a
-// search needs them, which takes up to some 50 ms once. Scopes but Message.
+// search needs them, on the calling thread. The scope is not Message.
 PathSchema scopeSchema(const SchemaRegistry& registry, PathScope scope);
 
 // Whether a step names what only the JSON of a message has: _type, _version, _unknownTags, _overrides or _raw.

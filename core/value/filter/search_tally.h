@@ -20,7 +20,7 @@ struct RowPosition {
     auto operator<=>(const RowPosition&) const = default;
 };
 
-// What a search with one filter has looked at, and what it could not tell. Every list of both programs quotes it. Its
+// What a search with one filter has looked at, and what stayed unknown. Every list of both programs quotes it. Its
 // sentences have no full stop, and the text of peers in them is not escaped. Not thread safe: each thread has its own,
 // and they are added.
 class SearchTally {

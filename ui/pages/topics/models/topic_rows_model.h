@@ -113,7 +113,7 @@ protected:
     QVariant rowData(const TopicLine& line, int role) const override;
 
 private:
-    using Found = std::pair<std::vector<std::vector<RecordLines::Match>>, SearchTally>;  // the rows by piece
+    using Found = std::pair<std::vector<std::vector<RecordLines::Match>>, SearchTally>;  // per TopicPiece
 
     void noteContents(const TopicPiece& piece);
     void look();
