@@ -42,6 +42,7 @@ CORRECTED = {
     "groups-watch-logs[32].events": [{}, {"from": "2026-12-28T20:41:02.137Z"}, {"from": "2026-12-28T20:40:24.037Z"}],
     "findings-outage": [{}, {}, {}, {"code": "COMMIT_REJECTED"}, {"code": "SESSION_TIMEOUT"}, {"code": "RECORDS_REPEATED"}],
     "groups-watch-lag[16].lag.partitions[0].writeRate": None,
+    "fetch-filter[0].status": 1,  # a path cannot be evaluated in the binary value of produce-json
     "groups-watch-lag[16].status.events": 21,  # the record of a new group lists no members
 }
 API_VERSIONS_FRAME = "0000001b00120003000000010006726561646d65000564656d6f04312e3000"
