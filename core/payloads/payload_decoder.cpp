@@ -420,16 +420,22 @@ bool PayloadDecoder::visitValues(const RecordView& record, const FilterPath& pat
         return visit({FilterValue::Unreadable{reason}, {}});
     }
     const PayloadWalk& walk = walkOfJson();
-    if (walk.error || walk.nodes.empty()) {
-        return visit({FilterValue::Unreadable{"it is too large or too deep"}, {}});
+    if (walk.error) {
+        return visit({FilterValue::Unreadable{walk.error->text()}, {}});
+    }
+    if (walk.nodes.empty()) {
+        return visit({FilterValue::Unreadable{"it has no fields that can be read"}, {}});
     }
     bool isFound = false;
     const bool hasEnough = visitPathBelow(PayloadPathNode(walk), steps, [&](const PayloadPathNode& node) {
         isFound = true;
         return visitNodeValues(node, visit);
     });
-    if (isFound || m_payload.schema == nullptr) {
+    if (isFound) {
         return hasEnough;
+    }
+    if (m_payload.schema == nullptr) {
+        return visit({FilterValue::NoValue{}, {}});
     }
     const auto [check, isNew] = m_schemaErrors.try_emplace({m_payload.schema, path.toString()});
     if (isNew) {

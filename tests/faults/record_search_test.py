@@ -125,7 +125,7 @@ class Outcomes(unittest.TestCase):
         self.assertEqual((result.stdout, result.returncode), ("", 2))
 
     def test_a_misspelled_group_gets_a_suggestion(self):
-        found, status, messages = self.offsets([logs.offset_commit("payments", "t")], "--filter", "group:paymnets")
+        found, status, messages = self.offsets([logs.offset_commit("payments", "t")], "--filter", "Group:paymnets")
         self.assertEqual((found, status), ([], 0))
         self.assertIn('Did you mean "payments"?', messages)
         sample = SAMPLES / "__consumer_offsets-0"
@@ -157,6 +157,12 @@ class Outcomes(unittest.TestCase):
         _, status, messages = self.offsets(records, "--filter", "value.ofset>1")
         self.assertEqual(status, 2)
         self.assertIn("nearest: value.offset", messages)
+
+    def test_columns_of_a_malformed_record_are_unknown(self):
+        key, value = logs.group_metadata("g", 1, {"m": [0]}, "orders")
+        records = [(b"\0", b""), (key, value[:9])]
+        self.assertEqual(self.offsets(records, "--filter", "unknown(type:OffsetCommit)")[0], ["0:0"])
+        self.assertEqual(self.offsets(records, "--filter", "unknown(topic:orders)")[0], ["0:0", "0:1"])
 
 
 if __name__ == "__main__":

@@ -179,6 +179,9 @@ class SchemaFiles(PayloadTest):
             self.decode(values, "--schema-registry", self.folder, "--filter", text)
             self.assertEqual(self.result.returncode, status, text)
         self.assertIn("nearest: value.euros", self.result.stderr)
+        for text in ("value.euro:9", "value.euro>9"):  # plain JSON may have any field
+            self.decode([*values, b'{"a":1}'], "--schema-registry", self.folder, "--filter", text)
+            self.assertEqual(self.result.returncode, 0, text)
         self.write("crate.proto", CRATE)
         for choice, text, nearest in (
             ("1.avsc", "value.cent", "value.cents"),

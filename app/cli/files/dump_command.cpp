@@ -105,8 +105,11 @@ private:
     bool m_isDamaged = false;
 };
 
-// Null: the files are not all of one internal topic.
+// Null: there is no filter, or the files are not all of one internal topic.
 const InternalTopicFacts* commonInternalTopic(const CommandContext& context, const DumpOptions& options) {
+    if (options.filter.empty()) {
+        return nullptr;
+    }
     const TopicRecordReader reader(context.registry(), context.choice());
     std::set<const InternalTopicFacts*> topics;
     for (const std::string& path : options.files) {

@@ -69,7 +69,7 @@ void TextDecoder::readByteOrderMark() {
     } else if (isUtf16WithoutMark(asBytes(m_pending))) {
         m_error = unsupportedEncoding("UTF-16 without a byte order mark");
     } else {
-        removeMark("\xef\xbb\xbf");
+        removeMark(kUtf8ByteOrderMark);
         m_encoding = Encoding::Utf8;
     }
 }

@@ -9,6 +9,8 @@
 
 namespace brokerscope {
 
+inline constexpr std::string_view kUtf8ByteOrderMark = "\xef\xbb\xbf";
+
 // Turns the bytes of a text input into UTF-8: it removes a byte order mark, and converts UTF-16 that has one. Other
 // bytes pass unchanged. The text ends at an error, which is invalid UTF-16, UTF-32, or UTF-16 without a mark. Not
 // thread safe.

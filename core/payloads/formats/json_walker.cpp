@@ -1,5 +1,6 @@
 #include "core/payloads/formats/json_walker.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/value/verbatim_text.h"
 
 #include <fmt/format.h>
@@ -8,8 +9,6 @@
 namespace brokerscope {
 
 namespace {
-
-constexpr std::string_view kUtf8ByteOrderMark = "\xef\xbb\xbf";
 
 class JsonWalker {
 public:

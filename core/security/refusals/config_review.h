@@ -46,8 +46,6 @@ private:
     std::string m_protocol;
 };
 
-inline constexpr std::string_view kUtf8ByteOrderMark = "\xef\xbb\xbf";
-
 // Without their line ends; the first is line 1.
 std::vector<std::string_view> physicalLines(std::string_view text);
 

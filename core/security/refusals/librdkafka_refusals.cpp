@@ -1,5 +1,6 @@
 #include "core/security/refusals/librdkafka_refusals.h"
 
+#include "core/base/files/text_decoder.h"
 #include "core/base/strings/ascii.h"
 #include "core/base/strings/text_conversion.h"
 #include "core/security/config_text.h"

@@ -88,6 +88,8 @@ private:
         } else if (isNegated || source.mayPass(test)) {
             // The shortcut does not see that a value is malformed, so its miss must not become a match.
             source.visitPath(test.path, visit);
+        } else if (m_observe) {
+            m_observe(test, {FilterValue::NoValue{}, {}});
         }
         return outcome;
     }

@@ -17,7 +17,7 @@ struct FilterTest {
     FilterPath path;
     std::optional<FilterOperator> op;
     FilterLiteral literal;
-    std::string name;                  // of the column or path, as it is written; empty for a word
+    std::string name;                  // of the column or path, for messages; empty for a word
     std::size_t number = 0;            // among the filter's tests of columns and paths
     const FieldSpec* field = nullptr;  // at the path, in the first definition that has it; null: not known
     bool isOfNames = false;            // FilterColumn::hasNames
@@ -68,7 +68,6 @@ public:
     bool usesPaths() const;
     bool usesRecords() const;
 
-    const std::string& text() const { return m_text; }
     // The filter that matches the rows for which this one is Unknown.
     std::string textOfUnknown() const { return "unknown(" + m_text + ')'; }
     // Its tests of columns and paths.

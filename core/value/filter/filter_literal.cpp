@@ -130,9 +130,7 @@ ValueOrder storedAsTextOrder(std::string_view text, const FilterLiteral& literal
     if (const auto number = ExactNumber::parse(text)) {
         return exactOrder(*number, literal);
     }
-    // The zone of a time such as 10:41+01:00 is not that of the text.
-    const bool hasOwnZone = literal.time && literal.time->isOfAnyDay && !readTime(literal.text);
-    if (const auto time = hasOwnZone ? readTime(text) : readTime(text, literal.zone)) {
+    if (const auto time = literal.hasOwnZone ? readTime(text) : readTime(text, literal.zone)) {
         return writtenTimeOrder(*time, literal);
     }
     if (literal.exact && (text == "Infinity" || text == "-Infinity")) {
@@ -190,6 +188,7 @@ void readZonedClockTime(FilterLiteral& literal) {
     const auto moment = readTime("1970-01-01T" + literal.text);
     if (clock && moment) {
         literal.time = clock;
+        literal.hasOwnZone = true;
         literal.zone = [ahead = clock->fromMs - moment->fromMs](std::int64_t /*timeMs*/) { return ahead; };
     }
 }

@@ -33,6 +33,7 @@ struct FilterLiteral {
     Unit unit = Unit::None;
     std::optional<WrittenTime> time;  // quoted too, since it may have a blank
     ZoneOffset zone = {};             // of times that name none, here and in values
+    bool hasOwnZone = false;          // a time of day such as 10:41+01:00: `zone` is not that of values
     TextPattern pattern;
     SearchedWord word;
 

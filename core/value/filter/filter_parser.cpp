@@ -350,6 +350,9 @@ Result<FilterNode> FilterParser::makeTest(std::string_view name, std::size_t nam
     node.test = std::move(*test);
     node.test.op = op;
     node.test.name = name;
+    if (node.test.column) {
+        node.test.name = m_vocabulary.columns[*node.test.column].name;
+    }
     node.test.number = m_tests++;
     if (!op) {
         // A blank after a name asks for an operator or for the next test.

@@ -20,7 +20,7 @@ struct FilterValue {
     struct Unreadable {  // in the place of values that may be there
         std::string_view reason;
     };
-    struct NoValue {                   // the record has a schema, and nothing at the path
+    struct NoValue {                   // the record has fields, and none at the path
         std::string_view schemaError;  // why the schema cannot have the path; empty: it can
     };
 

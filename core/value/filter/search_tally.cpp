@@ -22,7 +22,7 @@ std::string nameAdvice(const FilterTest& test, const std::vector<std::string>& n
     const bool isMember = test.name == "member";
     const bool isFound = std::ranges::any_of(names, isMeant);
     if (isMember && isFound) {
-        return "member matches no offset commit, because Kafka does not record who sent it";
+        return "That member has records, but none passes the other tests. An offset commit has no member";
     }
     if (isFound || test.op != FilterOperator::Equal) {
         return {};

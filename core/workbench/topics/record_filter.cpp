@@ -1,6 +1,5 @@
 #include "core/workbench/topics/record_filter.h"
 
-#include "core/base/strings/ascii.h"
 #include "core/workbench/topics/pending_row.h"
 #include "core/workbench/topics/topic_scan.h"
 
@@ -8,7 +7,7 @@ namespace brokerscope {
 namespace {
 
 bool namesMember(const FilterTest* test) {
-    return equalIgnoringCase(test->name, "member");
+    return test->name == "member";
 }
 
 }  // namespace

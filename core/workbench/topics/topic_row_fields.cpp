@@ -17,6 +17,8 @@ namespace {
 using Fields = const TopicRowFields&;
 using Visitor = const FieldVisitor&;
 
+constexpr std::string_view kKeyIsMalformed = "its key is malformed";
+
 // What a test has to look at, cheapest first.
 enum class RowPart : std::uint8_t { Position, Key, Value };
 
@@ -43,6 +45,9 @@ void visitRowType(Fields fields, Visitor visit) {
     if (row.typeId >= 0 && !visit({std::string_view(fields.piece().typeOf(row)), {}})) {
         visit({std::string_view(std::to_string(row.typeId)), {}});
     }
+    if (row.typeId < 0 && row.isFaulty && !fields.context().decodedAs.empty()) {
+        visit({FilterValue::Unreadable{kKeyIsMalformed}, {}});
+    }
 }
 
 // Of a text that the key of an internal topic's record gives.
@@ -50,7 +55,7 @@ void visitSubjectText(Fields fields, PieceText TopicRow::*text, Visitor visit) {
     const TopicRow& row = rowWithSubject(fields);
     visitPieceText(fields, row.*text, visit);
     if (row.isFaulty && row.group.size == 0 && fields.context().decodedAs == kOffsetsTopic) {
-        visit({FilterValue::Unreadable{"its key is malformed"}, {}});
+        visit({FilterValue::Unreadable{kKeyIsMalformed}, {}});
     }
 }
 
@@ -344,9 +349,15 @@ void TopicRowFields::visitTopics(const FieldVisitor& visit) const {
         return;
     }
     for (const RecordSide side : kRecordSides) {
-        if (const NodeRef fields = fieldsOf(side, visit);
-            fields.isValid() && visitTopicsBelow(fields, m_context.nameOf, visit)) {
+        const NodeRef fields = fieldsOf(side, visit);
+        if (!fields.isValid()) {
+            continue;
+        }
+        if (visitTopicsBelow(fields, m_context.nameOf, visit)) {
             return;
+        }
+        if (fields.tree().hasErrors()) {
+            visit({FilterValue::Unreadable{"the record is malformed"}, {}});
         }
     }
 }

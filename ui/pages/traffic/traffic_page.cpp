@@ -514,7 +514,7 @@ QString TrafficPage::emptyListText() const {
         return emptyResultText(m_model->filter(), m_model->tally(), "exchange");
     }
     if (!m_model->filter().isEmpty() && m_model->foldedCount() == 0) {
-        return tr("All matches are among background requests or other clients.");
+        return tr("The matches are background requests, of other clients, or no longer stored.");
     }
     return tr("No exchanges match the filter.");
 }

@@ -74,17 +74,27 @@ RecordLines::Outcomes matchingOutcomes(const Filter& filter, const TopicRowField
     return outcomes;
 }
 
+std::vector<RecordLines::Match> rowsOfGroup(const std::optional<std::string>& group, const TopicPiece& piece) {
+    std::vector<RecordLines::Match> rows;
+    for (std::uint32_t row = 0; row < piece.rows.size(); ++row) {
+        if (!group || piece.text(piece.rows[row].group) == *group) {
+            rows.push_back({row});
+        }
+    }
+    return rows;
+}
+
 std::vector<RecordLines::Match> rowMatches(const Filter& filter, const std::optional<std::string>& group,
                                            const TopicPiece& piece, TopicRowFields& fields, SearchTally& tally,
                                            const CancelToken& cancel) {
     std::vector<RecordLines::Match> found;
-    for (std::uint32_t row = 0; row < piece.rows.size() && !cancel.isCancelled(); ++row) {
-        if (group && piece.text(piece.rows[row].group) != *group) {
-            continue;
+    for (const RecordLines::Match& candidate : rowsOfGroup(group, piece)) {
+        if (cancel.isCancelled()) {
+            break;
         }
-        fields.setRow(piece, piece.rows[row]);
+        fields.setRow(piece, piece.rows[candidate.row]);
         if (const RecordLines::Outcomes outcomes = matchingOutcomes(filter, fields, tally); outcomes != 0) {
-            found.push_back({row, outcomes});
+            found.push_back({candidate.row, outcomes});
         }
     }
     return found;

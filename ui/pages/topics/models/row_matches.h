@@ -15,4 +15,7 @@ std::vector<RecordLines::Match> rowMatches(const Filter& filter, const std::opti
                                            const TopicPiece& piece, TopicRowFields& fields, SearchTally& tally,
                                            const CancelToken& cancel);
 
+// All rows of the chunk, or those of one group.
+std::vector<RecordLines::Match> rowsOfGroup(const std::optional<std::string>& group, const TopicPiece& piece);
+
 }  // namespace brokerscope

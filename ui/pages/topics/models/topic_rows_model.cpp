@@ -129,9 +129,7 @@ void TopicRowsModel::look() {
     if (m_filter.isEmpty()) {
         changeLines([this] {
             while (m_filteredPieces < m_pieces.size()) {
-                std::vector<RecordLines::Match> all(m_pieces[m_filteredPieces]->rows.size());
-                std::ranges::generate(all, [row = 0U]() mutable { return RecordLines::Match{row++}; });
-                show(std::move(all));
+                show(rowsOfGroup(m_group, *m_pieces[m_filteredPieces]));
             }
         });
         Q_EMIT lookedOn();
@@ -173,11 +171,8 @@ void TopicRowsModel::take(std::size_t first, const Found& found) {
     look();
 }
 
-void TopicRowsModel::show(std::vector<RecordLines::Match> rows) {
+void TopicRowsModel::show(const std::vector<RecordLines::Match>& rows) {
     const TopicPiece& piece = *m_pieces[m_filteredPieces];
-    if (m_group) {
-        std::erase_if(rows, [&](const auto& match) { return piece.text(piece.rows[match.row].group) != *m_group; });
-    }
     m_lines.add(piece, m_gonePieces + static_cast<std::uint32_t>(m_filteredPieces++), rows);
 }
 

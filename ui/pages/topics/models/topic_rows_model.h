@@ -118,7 +118,7 @@ private:
     void noteContents(const TopicPiece& piece);
     void look();
     void take(std::size_t first, const Found& found);
-    void show(std::vector<RecordLines::Match> rows);
+    void show(const std::vector<RecordLines::Match>& rows);
     void dropWhile(const std::function<bool()>& hasTooMany);
     // Applies `edit` to the lines and notifies the views; selected records stay selected.
     void changeLines(const std::function<void()>& edit);
