@@ -91,6 +91,24 @@ std::optional<std::string> foldedBeyondAscii(std::string_view text) {
     return folded.append(text.substr(copied));
 }
 
+// Its longest run of ASCII characters that no other character folds to, as "ß" does to "ss". Empty: that is too short
+// to rule out many texts.
+std::string coreOfWord(std::string_view folded) {
+    constexpr std::string_view kAlsoFoldedTo = "afhijklnstwy";
+    constexpr std::size_t kMinCoreSize = 3;
+    std::string_view longest;
+    std::size_t begin = 0;
+    for (std::size_t at = 0; at <= folded.size(); ++at) {
+        if (at == folded.size() || static_cast<signed char>(folded[at]) < 0 || kAlsoFoldedTo.contains(folded[at])) {
+            if (at - begin > longest.size() && at - begin >= kMinCoreSize) {
+                longest = folded.substr(begin, at - begin);
+            }
+            begin = at + 1;
+        }
+    }
+    return std::string(longest);
+}
+
 // Takes "\uXXXX" from the start of the text, if it is there and in this range.
 std::optional<std::int32_t> takeCodeUnit(std::string_view& text, std::uint16_t min, std::uint16_t max) {
     constexpr std::size_t kSize = 6;
@@ -201,13 +219,18 @@ std::size_t TextFinder::endIn(std::string_view text) const {
     return kNowhere;
 }
 
-SearchedWord::SearchedWord(std::string_view word) : m_folded(caseFolded(word), TextFinder::Case::IgnoredInAscii) {}
+SearchedWord::SearchedWord(std::string_view word)
+    : m_folded(caseFolded(word), TextFinder::Case::IgnoredInAscii)
+    , m_core(coreOfWord(caseFolded(word)), TextFinder::Case::IgnoredInAscii) {}
 
 bool SearchedWord::isIn(std::string_view text) const {
     return !text.empty() && (isInUnescaped(text) || (text.contains('\\') && isInUnescaped(withoutJsonEscapes(text))));
 }
 
 bool SearchedWord::isInUnescaped(std::string_view text) const {
+    if (!m_core.isIn(text)) {
+        return false;
+    }
     if (m_folded.isIn(text)) {
         return true;
     }

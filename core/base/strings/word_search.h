@@ -48,6 +48,7 @@ private:
     bool isInUnescaped(std::string_view text) const;
 
     TextFinder m_folded;
+    TextFinder m_core;  // a part of it that only the same ASCII characters fold to; may be empty
 };
 
 // A whole text, in which "*" may stand for any characters.

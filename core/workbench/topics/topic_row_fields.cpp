@@ -374,7 +374,8 @@ void TopicRowFields::visitPath(const FilterPath& path, const FieldVisitor& visit
     } else if (const FlatRecordText* flat = flatRecord()) {
         const auto visitField = [&](const LeafValue& leaf) {
             const auto rest = stepsInField(steps, leaf.field->spec->jsonName);
-            return rest && rest->empty() && visitLeaf(leaf, m_context.registry, visit);
+            // No other field has that name.
+            return rest && rest->empty() && (visitLeaf(leaf, m_context.registry, visit) || !steps.front().isElement);
         };
         flat->visitFields(path.isOfKey(), std::cref(visitField));
     } else if (const NodeRef fields = fieldsOf(sideOf(path), visit); fields.isValid()) {

@@ -59,5 +59,24 @@ TEST(WordSearch, AgreesWithAComparisonAtEveryPosition) {
     }
 }
 
+TEST(SearchedWord, FindsEveryCharacterThatFoldsToAscii) {
+    std::size_t found = 0;
+    constexpr char32_t kEndOfBasicPlane = 0x10000;  // no later character does
+    for (char32_t code = 0x80; code < kEndOfBasicPlane; ++code) {
+        std::string character{static_cast<char>(0xc0 | code >> 6), static_cast<char>(0x80 | (code & 0x3f))};
+        if (code >= 0x800) {
+            character = {static_cast<char>(0xe0 | code >> 12), static_cast<char>(0x80 | (code >> 6 & 0x3f)),
+                         character[1]};
+        }
+        const std::string text = "12" + character + "34";
+        if (const std::string folded = caseFolded(text);
+            std::ranges::any_of(caseFolded(character), [](signed char byte) { return byte > 0; })) {
+            ++found;
+            EXPECT_TRUE(SearchedWord(folded).isIn(text)) << text;
+        }
+    }
+    EXPECT_GE(found, 19U);
+}
+
 }  // namespace
 }  // namespace brokerscope
