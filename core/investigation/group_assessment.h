@@ -1,8 +1,7 @@
 #pragma once
 
 #include "core/groups/lag/lag_status.h"
-#include "core/groups/timeline/timeline_snapshot.h"
-#include "core/investigation/findings/finding.h"
+#include "core/investigation/events/investigation_event.h"
 
 namespace brokerscope {
 
@@ -23,18 +22,15 @@ struct GroupHealth {
     LagState verdict = LagState::Unknown;  // the worst of its partitions
     std::int64_t behindMs = -1;            // the age of its oldest unread record
     std::int64_t verdictAgeMs = -1;        // -1: it is recent
-    std::string finding = {};              // the title of an ongoing warning, else of the latest or of an episode
     int rebalances = 0;
-    std::int64_t rebalanceIntervalMs = -1;          // -1: it does not keep rebalancing
-    std::int64_t stalledMs = -1;                    // the longest of its partitions
-    std::optional<std::int64_t> findingAgeMs = {};  // see ageOfFinding()
-    std::vector<SilentMember> silentMembers = {};   // the longest silent first
-    std::int64_t silentMs = -1;                     // of that one
-    std::int64_t rebalancingMs = -1;                // -1: it is in no long rebalance
-    std::string cause = {};    // what its ongoing problems share: "crash loop on payments-7"; empty: nothing
-    bool commitsOnly = false;  // see LagStatus
-    bool isStale = false;      // it cannot be read now, and this is its last assessment
-    bool lacksPast = false;    // its earlier records are not read
+    std::int64_t stalledMs = -1;  // the longest of its partitions
+    // Of those that need attention, its own or the cluster's: the worst that lasts, else the latest.
+    std::optional<InvestigationEvent> event = {};
+    std::optional<std::int64_t> eventAgeMs = {};  // since its end; nothing: it lasts, or may
+    bool isCatchingUp = false;                    // with the lag that the event left
+    bool commitsOnly = false;                     // see LagStatus
+    bool isStale = false;                         // it cannot be read now, and this is its last assessment
+    bool lacksPast = false;                       // its earlier records are not read
 
     bool operator==(const GroupHealth&) const = default;
     bool hasProblem() const;  // at present; a task that restores is listed with those, but is none
@@ -45,8 +41,5 @@ struct GroupHealth {
 
 // `liveNowMs`: the present time of a live source in ms since 1970; nothing for files.
 std::vector<GroupHealth> assessGroups(const InvestigationSnapshot& snapshot, std::optional<std::int64_t> liveNowMs);
-
-// The mean time between the rebalances of a group that keeps rebalancing; -1: it does not.
-std::int64_t flappingIntervalMs(const TimelineSnapshot& timeline, std::int64_t nowMs);
 
 }  // namespace brokerscope

@@ -89,7 +89,7 @@ KeptGroupsOptions Investigation::readerOptions() {
     options.files.capture.schemas = m_setup.options.choice;
     options.files.keyLog = m_setup.options.keyLog;
     // Only the other groups show that a broker was at fault.
-    if (m_setup.goal != Goal::Findings) {
+    if (m_setup.goal != Goal::Findings && m_setup.goal != Goal::Report) {
         options.groups = m_setup.options.groups;
     }
     options.keepsExchanges = m_setup.goal == Goal::Views;
@@ -233,7 +233,7 @@ void Investigation::takeFileChunk(KeptGroupsPiece chunk) {
         chunk.offsets.clear();
     }
     // A workspace saves timelines, but not the conclusions that are reported one by one.
-    if (!readsOnlyEvidence() || m_setup.goal == Goal::Events) {
+    if (!readsOnlyEvidence() || printsConclusions()) {
         for (const LoggedProblem& problem : chunk.loggedProblems) {
             countLogged(problem);
         }
@@ -285,6 +285,10 @@ void Investigation::noteTime(std::int64_t timeMs) {
     m_isPeriodObserved = m_isPeriodObserved.value_or(false) || m_setup.options.period.overlaps(timeMs, timeMs);
 }
 
+bool Investigation::printsConclusions() const {
+    return m_setup.goal == Goal::Events || m_setup.goal == Goal::Report;
+}
+
 bool Investigation::isWanted(const std::string& group) const {
     return m_setup.options.groups.empty() || m_setup.options.groups.contains(group);
 }
@@ -310,7 +314,7 @@ void Investigation::fold(std::vector<GroupEvent> events) {
     m_areFindingsStale = true;
     if (m_setup.goal == Goal::Findings) {
         m_timelines.takeEvents();
-    } else if (m_setup.goal == Goal::Events) {
+    } else if (printsConclusions()) {
         noteRefusals(events);
     } else if (m_rows.take(events)) {
         m_areRowsStale = true;
@@ -322,7 +326,7 @@ void Investigation::noteRefusals(const std::vector<GroupEvent>& events) {
     for (const GroupEvent& event : events) {
         const auto* refused = std::get_if<MemberRefused>(&event.said);
         if (refused != nullptr && !event.evidence.line && !isCoordinatorTrouble(refused->errorCode) &&
-            m_timelines.timelines().contains(event.group) &&
+            isWanted(event.group) && m_timelines.timelines().contains(event.group) &&
             m_refusals.emplace(event.group, refused->errorCode).second) {
             m_next.refusals.push_back(event);
         }
@@ -334,7 +338,7 @@ const SharedSnapshot& Investigation::finish() {
     }
     m_timelines.finish();
     countUnobserved();
-    if (m_saved && m_setup.goal == Goal::Events) {
+    if (m_saved && printsConclusions()) {
         publish();  // those conclusions refer to the rebuilt timelines, which the saved ones replace next
     }
     m_next.isFinished = true;
@@ -397,6 +401,7 @@ void Investigation::takeTimelines(TimelineNews news) {
         setTimeline(timeline);
     }
     std::erase_if(news.changed, [this](const SharedTimeline& timeline) { return !isWanted(timeline->group); });
+    std::erase_if(news.concluded, [this](const TimelineEvent& event) { return !isWanted(event.group); });
     m_next.news = std::move(news);
 }
 
@@ -442,7 +447,6 @@ void Investigation::listGroups() {
 }
 
 void Investigation::analyse() {
-    const Clock::time_point began = Clock::now();
     noteCompaction();
     std::vector<Finding> findings = m_analysis.findings();
     for (Finding& finding : findings) {
@@ -456,8 +460,6 @@ void Investigation::analyse() {
     }
     m_areFindingsStale = false;
     m_isAnalysisUrgent = false;
-    const Clock::time_point ended = Clock::now();
-    m_nextAnalysis = ended + std::max<Clock::duration>(kMinAnalysisPause, kAnalysisPauseFactor * (ended - began));
 }
 
 void Investigation::setFindings(std::vector<Finding> findings) {
@@ -490,16 +492,17 @@ void Investigation::publish() {
     const bool isPartial = m_next.files.isReading || m_next.cluster.isCatchingUp;
     m_isAnalysisUrgent = m_isAnalysisUrgent || !hasOnlyRoutineNews();
     const Clock::time_point due = m_isAnalysisUrgent ? m_nextAnalysis : m_nextAnalysis + kRoutineAnalysisDelay;
-    const bool isDue = m_next.isFinished || (!isPartial && Clock::now() >= due);
+    const bool isDue = m_next.isFinished || (!isPartial && goal != Goal::Report && Clock::now() >= due);
     const bool analyses = goal != Goal::Events && m_areFindingsStale && isDue;
     // Logs state their causes. What other files seem to show, a later event may correct.
     const bool areEventsFinal = !m_next.files.isReading || m_next.files.exchanges + m_next.files.batches == 0;
-    if (analyses || goal == Goal::Views || (goal == Goal::Events ? areEventsFinal : m_next.cluster.isWatching)) {
+    if (analyses || goal == Goal::Views || (printsConclusions() ? areEventsFinal : m_next.cluster.isWatching)) {
         takeTimelines(m_timelines.takeNews());
     }
     if (!m_next.files.isReading) {
         judgeReadings();
     }
+    const Clock::time_point began = Clock::now();
     if (analyses) {
         analyse();
     }
@@ -508,6 +511,15 @@ void Investigation::publish() {
     }
     if (m_saved && m_next.isFinished) {
         restore(*m_saved);
+    }
+    if (analyses && (goal == Goal::Views || m_next.isFinished)) {
+        m_events.concludeAll(m_next);
+    }
+    if (analyses) {
+        const Clock::time_point ended = Clock::now();
+        m_nextAnalysis = ended + std::max<Clock::duration>(kMinAnalysisPause, kAnalysisPauseFactor * (ended - began));
+    } else if (goal == Goal::Views) {
+        m_events.concludeNews(m_next);
     }
     auto news = std::exchange(m_next.news, {});
     auto snapshot = std::make_shared<InvestigationSnapshot>(m_next);

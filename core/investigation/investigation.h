@@ -2,6 +2,7 @@
 
 #include "core/groups/lag/lag_analysis.h"
 #include "core/investigation/detectors/finding_analysis.h"
+#include "core/investigation/event_analysis.h"
 #include "core/investigation/investigate_files.h"
 #include "core/investigation/investigation_snapshot.h"
 #include "core/investigation/kept_groups.h"
@@ -24,8 +25,9 @@ struct InvestigationSources {
 
 // What a front end needs. It changes what is published, and never what is concluded.
 enum class InvestigationGoal : std::uint8_t {
-    Findings,  // and the timelines that they come from
+    Findings,  // and the timelines that they come from; the last snapshot has the events
     Events,    // timelines, and their conclusions once no later event of a file can correct them; no findings
+    Report,    // the same, and findings and events in the last snapshot
     Views      // all of that as it grows, the list of groups, lag, and a store with the exchanges of files
 };
 
@@ -85,6 +87,7 @@ private:
     void noteCompaction();
     void noteRefusals(const std::vector<GroupEvent>& events);
     void judgeReadings();
+    bool printsConclusions() const;
     bool isWanted(const std::string& group) const;
     void countUnobserved();
     void noteTime(std::int64_t timeMs);
@@ -107,6 +110,7 @@ private:
 
     TimelineSet m_timelines;
     FindingAnalysis m_analysis;
+    EventAnalysis m_events;
     LagAnalysis m_lag;
     LiveEvents m_liveEvents;
     GroupRows m_rows;

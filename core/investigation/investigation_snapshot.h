@@ -5,7 +5,7 @@
 #include "core/groups/timeline_set.h"
 #include "core/investigation/cluster_source.h"
 #include "core/investigation/delivery/delivery_report.h"
-#include "core/investigation/findings/finding.h"
+#include "core/investigation/events/investigation_event.h"
 #include "core/investigation/text_logs/text_logs.h"
 #include "core/investigation/topic_files/file_progress.h"
 
@@ -32,6 +32,8 @@ struct InvestigationSnapshot {
     std::shared_ptr<const std::vector<Finding>> findings;           // null: the sources are not read far enough for any
     std::shared_ptr<const DeliveryReport> delivery;                 // likewise
     std::shared_ptr<const GroupSettings> settings;                  // null: none are known
+    // Never null. Until there are findings, they have none and are all notes.
+    std::shared_ptr<const InvestigationEvents> events = std::make_shared<const InvestigationEvents>();
     FilesStatus files;
     ClusterStatus cluster;
     std::int64_t lastMs = 0;             // of the latest event

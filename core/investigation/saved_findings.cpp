@@ -36,9 +36,21 @@ std::vector<Finding> findingsOfTimelines(const SavedView& view) {
     return all;
 }
 
+// A file has only the episodes of a finding. Its timeline shows again which rebalances they are about.
+void restoreSpans(const std::vector<Finding>& concluded, std::vector<Finding>& all) {
+    for (const Finding& again : concluded) {
+        for (Finding& saved : all) {
+            if (saved.code == again.code && saved.subject == again.subject && saved.count == again.count &&
+                saved.timeMs == again.timeMs) {
+                saved.spans = again.spans;
+            }
+        }
+    }
+}
+
 // Versions up to 10 list the symptoms of a shared cause, while the events, which are not stored, name the cause.
-void addSharedCause(const TimelineSnapshot& timeline, const GroupLag& lag, std::vector<Finding>& all) {
-    const std::vector<Finding> concluded = groupFindings(timeline, lag);
+void addSharedCause(const TimelineSnapshot& timeline, const std::vector<Finding>& concluded,
+                    std::vector<Finding>& all) {
     std::set<std::string> codes;
     for (const Finding& finding : concluded) {
         if (namesSharedCause(finding)) {
@@ -75,7 +87,10 @@ std::vector<Finding> savedFindings(const SavedView& view) {
     }
     for (const SharedTimeline& timeline : view.timelines) {
         const auto lag = latest.find(timeline->group);
-        addSharedCause(*timeline, lag != latest.end() ? *lag->second : GroupLag(), all);
+        const std::vector<Finding> concluded =
+            groupFindings(*timeline, lag != latest.end() ? *lag->second : GroupLag());
+        addSharedCause(*timeline, concluded, all);
+        restoreSpans(concluded, all);
     }
     sortFindings(all);
     return all;

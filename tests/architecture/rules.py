@@ -16,8 +16,8 @@ core/exchange/brokers core/exchange/document core/exchange core/exchange/connect
 core/capture/packets core/capture/streams core/capture/log_lines core/capture/identify core/capture
 core/groups/events core/groups/sources core/groups/timeline core/groups/folding core/groups core/groups/offsets core/groups/lag
     core/groups/causes core/groups/assignors
-core/investigation/findings core/investigation/delivery core/investigation/detectors core/investigation/text_logs
-    core/investigation/topic_files core/investigation
+core/investigation/findings core/investigation/delivery core/investigation/detectors core/investigation/events
+    core/investigation/text_logs core/investigation/topic_files core/investigation
 core/requests/assertions core/requests/files core/requests/collections core/requests/tabs core/requests/conversations
 core/text/formats core/text core/text/reference core/text/records core/text/exchanges core/text/groups
 core/net/login core/net core/net/cluster core/net/fetch core/net/polling
@@ -97,7 +97,7 @@ MAY_SEND = [
 ]
 # Only core/investigation drives the analysis: the front ends print or paint its snapshots.
 ANALYSIS = ["TimelineSet", "GroupTimeline", "GroupSources", "GroupRows", "GroupWatch", "FindingAnalysis", "FindingTallies",
-            "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
+            "EventAnalysis", "PartLinks", "TextLogs", "KeptGroups", "LagPoller", "LagAnalysis",
             "groupFindings", "applyTimelineRules", "relateEpisodes"]
 # Every folder may use these.
 EVERYWHERE = ["fmt"]

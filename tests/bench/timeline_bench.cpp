@@ -5,7 +5,7 @@
 #include "bench_life.h"
 
 #include "core/groups/group_timeline.h"
-#include "core/text/groups/event_sentences.h"
+#include "core/investigation/events/group_events.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 
@@ -114,7 +114,7 @@ int main(int argc, char** argv) {
     clock.restart();
     const std::size_t steps = view.unread().unread().steps().size();
     fmt::print("partitions not read: {} steps measured in {:.0f} ms\n", steps, millis(clock));
-    view.setEvents(timelineEvents(*view.shown(), {}));
+    view.setEvents(concludeGroupEvents(*view.shown(), {}, {}));
     view.showAll();
     measure(view, "folded", [&](int) {});
     view.setPartitionsOpen(true);

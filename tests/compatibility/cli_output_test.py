@@ -42,6 +42,8 @@ CORRECTED = {
     "groups-watch-logs[32].events": [{}, {"from": "2026-12-28T20:41:02.137Z"}, {"from": "2026-12-28T20:40:24.037Z"}],
     "findings-outage": [{}, {}, {}, {"code": "COMMIT_REJECTED"}, {"code": "SESSION_TIMEOUT"}, {"code": "RECORDS_REPEATED"}],
     "groups-watch-lag[16].lag.partitions[0].writeRate": None,
+    # A member's silence and its stuck partition are one event, with the severity of its worst finding.
+    "groups-watch-lag[16].events": [{"from": "2027-01-01T02:02:58.403Z", "severity": "warning"}, {"kind": "start"}],
     "fetch-filter[0].status": 1,  # a path cannot be evaluated in the binary value of produce-json
     "groups-watch-lag[16].status.events": 21,  # the record of a new group lists no members
 }
@@ -249,6 +251,7 @@ TYPE_ONLY = {
 GROWING = {"commands", "limits", "names", "options", "releases"}
 GROWING |= {"groups-watch-lag[16].lag.partitions"}  # earlier releases omitted those without a commit
 GROWING |= {"offsets-answers"}  # and the compaction of each partition
+GROWING |= {"findings-lag"}  # and the note on a silent member
 GROWING |= {"findings-segments"}  # and the note on partitions that were added
 
 

@@ -14,7 +14,7 @@
 #include "tests/support/open_source.h"
 #include "ui/pages/compose/compose_page.h"
 #include "ui/pages/compose/history/request_history.h"
-#include "ui/pages/groups/details/group_findings_list.h"
+#include "ui/pages/groups/details/group_details.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/stars/star_folder.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
@@ -23,6 +23,7 @@
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/proxy/proxy_bar.h"
 #include "ui/pages/traffic/traffic_page.h"
+#include "ui/parts/finding_links.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/window_set.h"
 #include "ui/workspace/actions.h"
@@ -327,10 +328,10 @@ TEST_F(FilesOf4e3b6fce, ASavedWorkspaceOpensWithItsSelectionAndSchemas) {
     window.show();
     window.openFiles({path("workspace.bsrec")});
     GroupsPage& groups = window.groups();
-    ASSERT_TRUE(
-        QTest::qWaitFor([&] { return groups.group() == u"shipping" && groups.findings().count() > 0; }, 30'000));
+    ASSERT_TRUE(QTest::qWaitFor(
+        [&] { return groups.group() == u"shipping" && !groups.details().finding().code.empty(); }, 30'000));
     EXPECT_EQ(window.page(), Page::Groups);
-    EXPECT_EQ(groups.findings().selected().code, "POLL_TIMEOUT");
+    EXPECT_EQ(groups.details().finding().code, "POLL_TIMEOUT");
     EXPECT_EQ(groups.timeline().selection().rebalance, 4U);
     window.showPage(Page::Topics);
     expectDecodedRecords(window);
@@ -393,9 +394,9 @@ TEST_F(FilesOf964ccef0, ASavedWorkspaceOpensWithItsBlockingRecord) {
     window.show();
     window.openFiles({path("workspace.bsrec")});
     GroupsPage& groups = window.groups();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return groups.group() == u"ledger" && groups.findings().count() > 0; }, 30'000));
-    EXPECT_THAT(groups.findings().selected().blockingRecords,
-                ::testing::ElementsAre(TopicRecordPlace{"entries", 0, 5}));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return groups.group() == u"ledger" && !groups.details().finding().code.empty(); },
+                                30'000));
+    EXPECT_THAT(groups.details().finding().blockingRecords, ::testing::ElementsAre(TopicRecordPlace{"entries", 0, 5}));
 }
 
 class FilesOfA97491c4 : public ReleasedFiles {
@@ -445,8 +446,9 @@ TEST_F(FilesOfA97491c4, ASavedWorkspaceOpensWithItsEpisodes) {
     window.show();
     window.openFiles({path("workspace.bsrec")});
     GroupsPage& groups = window.groups();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return groups.group() == u"billing" && groups.findings().count() > 0; }, 30'000));
-    const Finding finding = groups.findings().selected();
+    ASSERT_TRUE(QTest::qWaitFor(
+        [&] { return groups.group() == u"billing" && !groups.details().finding().code.empty(); }, 30'000));
+    const Finding finding = groups.details().finding();
     EXPECT_EQ(finding.code, "COMMIT_REJECTED");
     EXPECT_EQ(finding.episodes, (std::vector<FindingEpisode>{{1'772'416'860'000, 1'772'416'895'000, 8}}));
     EXPECT_EQ(finding.isOngoing, false);
@@ -564,8 +566,8 @@ TEST_F(FilesOfC442fc01, ASavedWorkspaceOpensWithItsRestoringTask) {
     window.show();
     window.openFiles({path("workspace.bsrec")});
     GroupsPage& groups = window.groups();
-    ASSERT_TRUE(
-        QTest::qWaitFor([&] { return groups.group() == u"views-new-b" && groups.findings().count() > 0; }, 30'000));
+    ASSERT_TRUE(QTest::qWaitFor(
+        [&] { return groups.group() == u"views-new-b" && !groups.details().finding().code.empty(); }, 30'000));
     EXPECT_THAT(savedFindings(*view), ::testing::Contains(::testing::Field(&Finding::code, "TASK_RESTORING")));
 }
 

@@ -10,9 +10,9 @@ TEST(StoredStars, Version1Opens) {
     folder.load();
     EXPECT_TRUE(folder.takeProblems().isEmpty());
     ASSERT_TRUE(folder.starred().contains("mail.dispatcher"));
-    const std::vector<EventSentence>& events = folder.starred().at("mail.dispatcher").events;
+    const std::vector<InvestigationEvent>& events = folder.starred().at("mail.dispatcher").events;
     ASSERT_EQ(events.size(), 2U);
-    const EventSentence& outage = events.front();
+    const InvestigationEvent& outage = events.front();
     EXPECT_EQ(outage.fromMs, 1'799'148'911'240);
     EXPECT_EQ(outage.kind, EventKind::Outage);
     EXPECT_EQ(outage.severity, Severity::Warning);

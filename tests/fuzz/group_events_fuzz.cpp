@@ -12,6 +12,7 @@
 #include "core/text/groups/group_event_json.h"
 #include "core/text/groups/group_event_text.h"
 #include "core/text/groups/group_report_json.h"
+#include "tests/support/concluded_events.h"
 
 #include <algorithm>
 #include <array>
@@ -106,7 +107,7 @@ void fold(const std::string& group, const std::vector<GroupEvent>& events) {
     timeline.finish();
     const SharedTimeline held = timeline.snapshot();
     const TimelineSnapshot& facts = *held;
-    out += timelineReport(facts) + timelineJson(facts);
+    out += timelineReport(facts, groupEvents(facts)) + timelineJson(facts, groupEvents(facts));
     std::vector<GroupEvent> turned(events.rbegin(), events.rend());
     GroupTimeline other(group);
     other.append(turned);

@@ -1,7 +1,7 @@
 #include "core/base/bytes.h"
+#include "core/investigation/events/star_file.h"
+#include "core/investigation/events/stored_events.h"
 #include "core/text/groups/cost_text.h"
-#include "core/text/groups/star_file.h"
-#include "core/text/groups/stored_events.h"
 
 #include <cstdlib>
 
@@ -15,9 +15,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (parseStarFile(starFileText(*file)) != *file) {
         std::abort();
     }
-    std::vector<EventSentence> live = file->events;
+    std::vector<InvestigationEvent> live = file->events;
     live.resize(live.size() / 2);
-    for (const EventSentence& event : withStoredEvents(live, {.events = file->events, .recorded = file->events})) {
+    for (const InvestigationEvent& event : withStoredEvents(live, {.events = file->events, .recorded = file->events})) {
         static_cast<void>(costLine(event) + comparisonText(event));
     }
     return 0;

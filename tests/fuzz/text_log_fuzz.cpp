@@ -5,6 +5,7 @@
 #include "core/investigation/text_logs/log_excerpt.h"
 #include "core/investigation/text_logs/text_logs.h"
 #include "core/text/groups/group_report.h"
+#include "tests/support/concluded_events.h"
 
 #include <algorithm>
 
@@ -32,7 +33,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     timelines.finish();
     for (const auto& [group, timeline] : timelines.timelines()) {
         groupFindings(*timeline.snapshot());
-        if (timelineReport(*timeline.snapshot()).empty() || timeline.status().duplicates > 0) {
+        if (timelineReport(*timeline.snapshot(), groupEvents(*timeline.snapshot())).empty() ||
+            timeline.status().duplicates > 0) {
             __builtin_trap();
         }
     }

@@ -8,6 +8,7 @@ the members' own group requests, as a proxy saw them.
 
 import json
 import lzma
+import re
 import unittest
 from collections import namedtuple
 from datetime import datetime
@@ -131,7 +132,8 @@ class DeploymentCosts(unittest.TestCase):
         self.assertRegex(findings[0]["message"], r"^16 members timed out .*: (enricher-\w{9}-\w{5},? ){7}and 9 more\b")
 
     def test_an_eager_rebalance_that_waits_for_the_dead_stops_every_partition(self):
-        (event,) = reported_events("killed-deployment", "checkout.order-enricher")
+        events = reported_events("killed-deployment", "checkout.order-enricher")
+        (event,) = [one for one in events if one["rebalances"]]
         self.assertEqual((event["kind"], event["pausedPartitions"]), ("deployment", 120))
         self.assertAlmostEqual(event["longestPauseMs"], 62_000, delta=5_000)
         self.assertAlmostEqual(event["partitionSeconds"], 5_903, delta=5_903 / 5)
@@ -148,7 +150,8 @@ class DeploymentCosts(unittest.TestCase):
 
     def test_markdown_has_the_events_oldest_first_with_their_comparisons(self):
         text = bscope("groups", "watch", "p2.eager", "--file", path_of("watch"), "--report", "--format", "markdown").stdout
-        titles = [line.rsplit(": ", 1)[1] for line in text.splitlines() if line.startswith("- **")]
+        rows = [line.split(": ", 1)[1] for line in text.splitlines() if line.startswith("- **")]
+        titles = [re.sub(r": \d+ members \w+", "", row) for row in rows]
         self.assertEqual(titles, ["Start**", "Deployment**", "Deployment, timeouts** (warning)", "Deployment**"])
         self.assertRegex(text, r"It cost [56]\.\d times as much as the deployment of 08:50:40\.")
 

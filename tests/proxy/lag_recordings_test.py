@@ -81,7 +81,7 @@ class LagRecordings(unittest.TestCase):
     def test_the_scheduled_delay_of_connect(self):
         report = bscope("groups", "watch", "connect-cluster", "--file", path_of("lag-connect-delay"), "--report").stdout
         self.assertIn(
-            "04:49:37.851 connect-127.0.0.1:51957 left or timed out. 1 connector and 3 tasks had no worker for 5 min.", report
+            "  connect-127.0.0.1:51957 left or timed out. 1 connector and 3 tasks had no worker for 5 min.", report
         )
         self.assertIn("The scheduled delay ended (inferred). 1 connector and 3 tasks were assigned.", report)
 

@@ -31,22 +31,14 @@ QString progressSummary(const GroupHealth& health) {
     return QString::fromStdString(health.listing.row.state);
 }
 
-QString silenceSummary(const GroupHealth& health) {
-    const std::size_t count = health.silentMembers.size();
-    const QString who = count == 1 ? QString::fromStdString(health.silentMembers.front().name)
-                                   : HealthTexts::tr("%L1 members").arg(count);
-    return HealthTexts::tr("silent for %1: %2").arg(briefSpanText(health.silentMs), who);
-}
-
 }  // namespace
 
 QString earlierSummary(const QString& title, std::int64_t ageMs) {
     constexpr std::int64_t kJustNowMs = 10'000;
-    constexpr std::int64_t kMinuteAgoMs = 60'000;
-    // "4 min, 59 s ago" would read as one duration.
-    const bool isAmbiguous = ageMs < kMinuteAgoMs && title.endsWith(QLatin1String(" min"));
-    return ageMs < kJustNowMs || isAmbiguous ? HealthTexts::tr("%1, just now").arg(title)
-                                             : HealthTexts::tr("%1, %2 ago").arg(title, briefSpanText(ageMs));
+    if (ageMs < kJustNowMs) {
+        return HealthTexts::tr("%1 · just now").arg(title);
+    }
+    return HealthTexts::tr("%1 · %2 ago").arg(title, briefSpanText(ageMs));
 }
 
 QString presentTitle(bool isLive, bool isPaused) {
@@ -60,7 +52,9 @@ StatusKind healthKind(const GroupHealth& health) {
     if (!health.hasProblem()) {
         return health.verdict == LagState::Restoring ? StatusKind::Info : StatusKind::Neutral;
     }
-    return isLagUrgent(health.verdict) ? StatusKind::Error : StatusKind::Warning;
+    const bool isUrgent = health.event && !health.eventAgeMs &&
+                          (health.event->cost.isHarmful || health.event->severity == Severity::Error);
+    return isUrgent || isLagUrgent(health.verdict) ? StatusKind::Error : StatusKind::Warning;
 }
 
 QString overviewSummary(const GroupHealth& health) {
@@ -102,27 +96,22 @@ QString healthSummary(const GroupHealth& health) {
     if (!health.listing.row.problem.empty() && !health.isStale) {
         return HealthTexts::tr("no current data");
     }
-    if (!health.cause.empty()) {
-        const QString cause = QString::fromStdString(health.cause);
-        const bool hasLag = health.verdict == LagState::Growing && health.listing.lag >= 0;
-        return hasLag ? HealthTexts::tr("%1 · lag %2")
-                            .arg(cause, totalLagText(health.listing.lag, health.listing.isLagPartial))
-                      : cause;
+    const QString title = QString::fromStdString(health.event.transform(&InvestigationEvent::title).value_or(""));
+    if (health.event && !health.eventAgeMs) {
+        return title;
+    }
+    if (health.isCatchingUp) {
+        return HealthTexts::tr("%1 · %2").arg(progressSummary(health), title);
     }
     QStringList parts;
     const bool isNoteworthy =
-        health.verdict == LagState::Restoring || (health.verdict == LagState::Unverified && health.finding.empty());
-    if (isLagProblem(health.verdict) || (isNoteworthy && !health.hasProblem())) {
+        health.verdict == LagState::Restoring || (health.verdict == LagState::Unverified && !health.event);
+    if (isLagProblem(health.verdict) || isNoteworthy) {
         parts.append(lagStateText(health.verdict));
-    } else if (!health.silentMembers.empty()) {
-        return silenceSummary(health);
-    } else if (health.rebalancingMs >= 0) {
-        return HealthTexts::tr("rebalancing for %1").arg(briefSpanText(health.rebalancingMs));
-    } else if (health.rebalanceIntervalMs >= 0) {
-        return HealthTexts::tr("rebalancing every %1").arg(briefSpanText(health.rebalanceIntervalMs));
-    } else if (!health.finding.empty()) {
-        const QString title = QString::fromStdString(health.finding);
-        return health.findingAgeMs ? earlierSummary(title, *health.findingAgeMs) : title;
+    } else if (health.eventAgeMs) {
+        // As on its flag, so that its age stays in view.
+        const QString caption = QString::fromStdString(health.event.value_or(InvestigationEvent()).caption);
+        return earlierSummary(caption.isEmpty() ? title : caption, *health.eventAgeMs);
     } else if (health.listing.row.state == kDeletedGroup) {
         return HealthTexts::tr("deleted");
     } else if (health.verdict == LagState::Unknown && health.stalledMs >= kMinBehindMs && health.verdictAgeMs < 0) {

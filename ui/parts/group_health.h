@@ -15,7 +15,7 @@ QString lagStateText(LagState state);                              // "stuck", "
 QString healthSummary(const GroupHealth& health);                  // "stuck · 6 min behind"
 QString overviewSummary(const GroupHealth& health);                // "2 members · lag 4", or its present problem
 StatusKind healthKind(const GroupHealth& health);                  // Neutral unless it has a problem now
-QString earlierSummary(const QString& title, std::int64_t ageMs);  // "deployment, 5 min ago"
+QString earlierSummary(const QString& title, std::int64_t ageMs);  // "Outage · 5 min ago"
 
 // The heading of how things are at the right edge of the time axis: "Now", "When paused" or "At the end".
 QString presentTitle(bool isLive, bool isPaused);

@@ -7,7 +7,7 @@
 #include "ui/pages/files/file_list_model.h"
 #include "ui/pages/files/file_view.h"
 #include "ui/pages/files/files_page.h"
-#include "ui/pages/groups/details/group_findings_list.h"
+#include "ui/pages/groups/details/group_details.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/overview/event_table.h"
@@ -166,7 +166,7 @@ void addSampleTimelineScenes(PictureTour& tour, MainWindow& window) {
             Page::Groups);
     });
     tour.addWait(QStringLiteral("the logs' finding"), [&window] {
-        return !window.workspace().isOpening() && window.groups().findChild<GroupFindingsList*>()->count() > 0;
+        return !window.workspace().isOpening() && !window.groups().details().finding().code.empty();
     });
     tour.addScene(QStringLiteral("groups-logs"), [] {});
     tour.addStep([&window] { window.workspace().select(SourceId::Live); });

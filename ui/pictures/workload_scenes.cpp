@@ -1,12 +1,12 @@
 #include "ui/pictures/workload_scenes.h"
 
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/topics/topic_rows_view.h"
 #include "ui/pages/topics/topics_page.h"
+#include "ui/parts/finding_links.h"
 #include "ui/pictures/picture_tour.h"
 #include "ui/shell/main_window.h"
 
@@ -19,8 +19,7 @@ namespace {
 void addStuckGroupScene(PictureTour& tour, MainWindow& window, const QString& scene, const QString& group) {
     tour.addStep([&window, group] { window.workspace().go({Page::Groups, {group}}); });
     tour.addWait(QStringLiteral("the record that blocks ") + group, [&page = window.groups(), group] {
-        return page.group() == group && page.findings().count() > 0 &&
-               page.details().plainText().contains(u"Bad Gateway");
+        return page.group() == group && page.details().plainText().contains(u"Bad Gateway");
     });
     tour.addScene(scene, [] {});
 }
@@ -28,8 +27,9 @@ void addStuckGroupScene(PictureTour& tour, MainWindow& window, const QString& sc
 void addLiveTimelineScene(PictureTour& tour, MainWindow& window) {
     GroupsPage& page = window.groups();
     tour.addStep([&page] { page.chooseGroup(QStringLiteral("analytics")); });
-    tour.addWait(QStringLiteral("a session timeout in analytics"),
-                 [&page] { return page.findings().selected().code == "SESSION_TIMEOUT"; });
+    tour.addWait(QStringLiteral("a warning about analytics"), [&page] {
+        return page.details().finding().severity >= Severity::Warning && !page.details().finding().code.empty();
+    });
     constexpr std::int64_t kSpanMs = 120'000;
     tour.addScene(QStringLiteral("groups-live"), [&page] { page.timeline().showSpan(kSpanMs); });
 }
@@ -71,7 +71,7 @@ void addWorkloadScenes(PictureTour& tour, MainWindow& window, const QString& log
     tour.addStep([&window] { window.showPage(Page::Groups); });
     tour.addScene(QStringLiteral("groups-all"), [&window] { window.groups().chooseAllGroups(); });
     tour.addStep([&window] { window.groups().chooseGroup(QStringLiteral("invoicing")); });
-    tour.addStep([&window] { Q_EMIT window.groups().findings().links().clicked(FindingLinks::Link::Record); });
+    tour.addStep([&window] { Q_EMIT window.groups().details().links().clicked(FindingLinks::Link::Record); });
     tour.addScene(QStringLiteral("topics-blocking-record"), [] {});
     addTopicScene(tour, window, QStringLiteral("topics-group-offsets"), {.group = QStringLiteral("analytics")});
     if (QDir(logDirectory).exists(QStringLiteral("prod.eu-west.fulfilment.parcel-scan.v001-0"))) {

@@ -7,10 +7,10 @@
 namespace brokerscope {
 
 QColor memberColour(int number) {
-    // The first six have the hues of the Okabe-Ito palette, without its red. Each colour has a relative luminance below
-    // 0.1 or above 0.3, as a contrast of 7:1 to white or black requires.
-    constexpr std::array<QRgb, 12> kColours = {0xff23499e, 0xffeda63a, 0xff1fae85, 0xffd98cba, 0xfff0e442, 0xff8adcf0,
-                                               0xff6b2f9e, 0xffa6d854, 0xff005f63, 0xffd9c3a0, 0xffb5a8f5, 0xff8a2a66};
+    // They are muted, so that red stands out, and the first six differ for every common kind of colour vision. Each has
+    // a relative luminance below 0.1 or above 0.3, as a contrast of 7:1 to white or black requires.
+    constexpr std::array<QRgb, 12> kColours = {0xff80a5e8, 0xffb1a38f, 0xffa7e1d0, 0xffe9b6e8, 0xffd7d8a3, 0xff8da3aa,
+                                               0xffb492de, 0xff84a86f, 0xff315154, 0xff564c32, 0xff4e467f, 0xff634259};
     return QColor::fromRgb(kColours.at(static_cast<unsigned>(number) % kColours.size()));
 }
 

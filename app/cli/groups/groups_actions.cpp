@@ -49,7 +49,7 @@ timeout, so a reason derived from them (from the member's last commit compared w
 interval) is marked as inferred, with its evidence. Records of classic groups do not show when partitions were revoked:
 the unassigned time is then unknown (null), apart from a lower bound (unownedAtLeastMs).
 
---report ends with each group's events and their cost: the longest pause of a partition, the partition-seconds and the
+--report ends with each group's events and their cost: the longest pause of a partition, the sum of all pauses and the
 peak lag. --format markdown prints only those events, oldest first, as a summary for a ticket.
 
 JSON has one object per line:

@@ -256,7 +256,8 @@ int watchGroups(const CommandContext& context, const GroupsOptions& options, con
     reading.report = options.report || format == "markdown";  // its events need the lag too
     const int status = watch(context, reading, watched, classifyFiles(*paths, context.limits),
                              {investigationOptions(context, {options.groups.begin(), options.groups.end()}, *logs),
-                              InvestigationGoal::Events, *ignored, printFileProblems(context, filesStatus)});
+                              reading.report ? InvestigationGoal::Report : InvestigationGoal::Events, *ignored,
+                              printFileProblems(context, filesStatus)});
     if (reading.report && (status == kDone || !options.isLive())) {
         watched.printReports();
     }

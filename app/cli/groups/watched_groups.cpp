@@ -78,6 +78,7 @@ void WatchedGroups::print(const InvestigationSnapshot& snapshot) {
     }
     m_settings = snapshot.settings;
     m_lags = snapshot.lags;
+    m_events = snapshot.events;
     for (const GroupEvent& event : snapshot.refusals) {
         const auto& refused = std::get<MemberRefused>(event.said);
         m_context.remark(fmt::format("bscope: group {}: {} was refused: {}", escapedName(event.group), refused.api,
@@ -166,11 +167,12 @@ void WatchedGroups::printReports() const {
         const LagHistory lags = m_lags != nullptr && m_lags->contains(group) ? m_lags->at(group) : LagHistory();
         const GroupLag latest = lags.empty() ? GroupLag() : lags.back();
         const std::optional<MigrationCheck> migration = checkMigration(*timeline, m_settings.get());
+        const ConcludedEvents events = m_events->concerning(group);
         if (m_printing.isMarkdown) {
             out += out.empty() ? "" : "\n";
-            out += summaryMarkdown(groupEventSummary(*timeline, latest, groupEvents(*timeline, lags), {}));
+            out += summaryMarkdown(groupEventSummary(*timeline, latest, events, {}));
         } else if (m_printing.isJson) {
-            out += timelineJson(*timeline, lags);
+            out += timelineJson(*timeline, events);
             if (migration) {
                 out.insert(out.size() - 1, ",\"migration\":" + migrationJson(*migration));
             }
@@ -179,7 +181,7 @@ void WatchedGroups::printReports() const {
             }
             out += '\n';
         } else {
-            out += '\n' + timelineReport(*timeline, lags) +
+            out += '\n' + timelineReport(*timeline, events) +
                    (!lags.empty() ? lagReport(latest, timeline->type, m_context.colours()) : "");
             out += migration && migration->isPossible().has_value() && !timeline->lanes.members.empty()
                        ? '\n' + escapedName(migration->text()) + '\n'

@@ -43,6 +43,7 @@ private:
     std::map<std::string, SharedTimeline> m_timelines;
     std::shared_ptr<const GroupSettings> m_settings;
     std::shared_ptr<const std::map<std::string, LagHistory>> m_lags;  // null: none
+    std::shared_ptr<const InvestigationEvents> m_events;
     std::set<std::string> m_printedNotices;
     std::set<std::string> m_introduced;  // groups whose state was printed
     std::int64_t m_printedIntervalMs = 0;

@@ -83,12 +83,15 @@ PartitionLanes partitionLanes(const TimelineSnapshot& timeline) {
     return lanes;
 }
 
-// While the group was stopped, the timeline knows better since when.
+// Commits show a stall from the last one before a pause to the first one after it.
+bool explainsStall(const UnreadPeriod& pause, const LagEpisode::Part& stall) {
+    return pause.isHarmful && !stall.isOpen && pause.toMs != kStillGoing &&
+           2 * (pause.toMs - pause.fromMs) >= stall.lengthMs();
+}
+
+// Where the timeline has the same pause, it knows better when that began and ended.
 void addEpisodePeriods(const UnreadPartitions& unread, const PartitionLanes& lanes, const LagEpisode& episode,
                        std::vector<UnreadPeriod>& periods) {
-    if (episode.state == LagState::Growing) {
-        return;
-    }
     for (const LagEpisode::Part& part : episode.parts) {
         const auto lane = lanes.find({part.topic, part.partition});
         UnreadPeriod period =
@@ -96,7 +99,8 @@ void addEpisodePeriods(const UnreadPartitions& unread, const PartitionLanes& lan
         period.partition = lane != lanes.end() ? lane->second : PartitionIndex::None;
         period.earliestMs = part.isLowerBound ? UnreadPeriod::kUnknown : part.fromMs;
         const UnreadPeriod* known = unreadPeriodAt(unread, period.partition, part.fromMs + part.lengthMs() / 2);
-        if (known != nullptr && (episode.state == LagState::Stopped || episode.state == LagState::Unassigned)) {
+        const bool isOwnerless = episode.state == LagState::Stopped || episode.state == LagState::Unassigned;
+        if (known != nullptr && (isOwnerless || (episode.state == LagState::Stuck && explainsStall(*known, part)))) {
             period = *known;
         }
         period.isHarmful = true;
@@ -146,7 +150,7 @@ std::vector<ActivitySpan> groupActivity(const TimelineSnapshot& timeline, const 
     return merged;
 }
 
-std::vector<UnreadPeriod> unreadInEpisode(const TimelineSnapshot& timeline, const LagEpisode& episode) {
+std::vector<UnreadPeriod> periodsOfEpisode(const TimelineSnapshot& timeline, const LagEpisode& episode) {
     std::vector<UnreadPeriod> periods;
     addEpisodePeriods(*unreadPartitions(timeline), partitionLanes(timeline), episode, periods);
     return periods;
@@ -157,7 +161,9 @@ std::shared_ptr<const UnreadPartitions> unreadWithLag(const TimelineSnapshot& ti
     std::vector<UnreadPeriod> further;
     const PartitionLanes lanes = episodesOf(lag).empty() ? PartitionLanes() : partitionLanes(timeline);
     for (const LagEpisode& episode : episodesOf(lag)) {
-        addEpisodePeriods(*unread, lanes, episode, further);
+        if (episode.state != LagState::Growing) {
+            addEpisodePeriods(*unread, lanes, episode, further);
+        }
     }
     addSilentPeriods(timeline, lag, further);
     return further.empty() ? unread : std::make_shared<const UnreadPartitions>(*unread, further);

@@ -25,8 +25,8 @@ std::vector<ActivitySpan> groupActivity(const TimelineSnapshot& timeline, const 
 // unreadPartitions() with what only the lag shows: stuck partitions, those of a member that has fallen silent, and
 // that a stop left records waiting. Never null. It costs a copy if the lag adds something.
 std::shared_ptr<const UnreadPartitions> unreadWithLag(const TimelineSnapshot& timeline, const GroupLag& lag);
-// The periods of an episode in which its partitions were not read. Empty: they were, if too slowly.
-std::vector<UnreadPeriod> unreadInEpisode(const TimelineSnapshot& timeline, const LagEpisode& episode);
+// For each part of an episode, the period in which its partition was not read, or was read too slowly.
+std::vector<UnreadPeriod> periodsOfEpisode(const TimelineSnapshot& timeline, const LagEpisode& episode);
 
 // Whether nothing is known of the members during a gap. Records explain one that only the polls had, once it is over.
 bool hidesMembers(const TimelineSnapshot& timeline, const BlindInterval& gap);

@@ -2,6 +2,8 @@
 
 #include "core/groups/events/undated_time.h"
 
+#include <array>
+
 namespace brokerscope {
 
 bool isSilence(GroupReason reason) {
@@ -10,6 +12,16 @@ bool isSilence(GroupReason reason) {
 
 bool isFailure(GroupReason reason) {
     return isSilence(reason) || reason == GroupReason::PollTimeout || reason == GroupReason::Fenced;
+}
+
+std::string_view reasonLabel(GroupReason reason, bool isOfMember) {
+    constexpr auto kReasonLabels = std::to_array<std::string_view>(
+        {"unknown", "joined", "left", "timed out", "stopped polling", "fenced", "static member replaced",
+         "subscription changed", "topics changed", "configuration changed", "assignor changed", "coordinator moved",
+         "protocol migration", "leader rejoined", "rejoined", "probing rebalance", "timed out"});
+    static_assert(kReasonLabels.size() == static_cast<std::size_t>(GroupReason::EitherTimeout) + 1);
+    return reason == GroupReason::Unknown && isOfMember ? "left or timed out"
+                                                        : kReasonLabels.at(static_cast<std::size_t>(reason));
 }
 
 bool isFailedDeparture(const GroupIncident& incident) {

@@ -11,6 +11,8 @@ bool isSilence(GroupReason reason);
 // The member was removed, or left because it had stopped polling.
 bool isFailure(GroupReason reason);
 bool isFailedDeparture(const GroupIncident& incident);
+// "timed out", "joined". Unknown is "left or timed out" for a member, else "unknown".
+std::string_view reasonLabel(GroupReason reason, bool isOfMember);
 
 // False for None. The lanes of a file end just after its last event.
 bool isPresentAtEnd(const TimelineSnapshot& timeline, MemberIndex member);

@@ -143,6 +143,17 @@ std::string shortMemberId(const std::string& memberId, const std::string& client
     return withoutStreamThread(lane.clientId) + "·" + std::string(distinctPart(lane).substr(0, kMinSuffixLength));
 }
 
+std::string_view memberNameStem(const MemberLane& member, int droppedSegments) {
+    std::string_view name = member.instanceId;
+    if (name.empty()) {
+        name = member.clientId;
+    }
+    for (; droppedSegments > 0; --droppedSegments) {
+        name = name.substr(0, name.find_last_of(kNameSeparators));
+    }
+    return name;
+}
+
 MemberIndex findMember(const GroupLanes& lanes, std::string_view memberId) {
     if (const auto table = lanes.lookup.table(lanes)) {
         const auto found = table->byId.find(memberId);

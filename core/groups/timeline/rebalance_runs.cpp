@@ -4,6 +4,7 @@
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/membership_steps.h"
 #include "core/groups/timeline/partition_tenures.h"
+#include "core/groups/timeline/returning_members.h"
 #include "core/groups/timeline/unread_partitions.h"
 
 #include <algorithm>
@@ -213,6 +214,7 @@ public:
             const Steps steps = Steps(m_steps).subspan(first, length);
             RebalanceRun run = runOf(steps);
             run.isLoop = loopLength > 0;
+            run.haveReturned = !run.isLoop && haveSameNamesReturned(m_timeline.lanes, run);
             run.kind = run.isLoop ? loopKind(run) : kindOf(run, steps);
             if (run.kind == EventKind::Deployment) {
                 rounds.push_back({.run = runs.list.size(), .firstStep = first, .lastStep = first + length - 1});
@@ -221,6 +223,7 @@ public:
             first += length;
         }
         relabelChurn(m_steps, rounds, runs);
+        markRollbacks(m_timeline.lanes, runs.list);
         return runs;
     }
 
@@ -293,11 +296,12 @@ private:
             }
             run.fromMs = std::min(run.fromMs, step.fromMs);
             run.rebalances += step.isRebalance ? 1 : 0;
-            run.joined += step.joined.size();
+            run.joined.append_range(step.joined);
             run.departures.insert(run.departures.end(), step.departures.begin(), step.departures.end());
             run.wasEmpty = run.wasEmpty || step.endsEmpty;
-            run.isOneByOne = run.isOneByOne && step.joined.size() <= 1 && run.joined <= run.departures.size() + 1 &&
-                             run.departures.size() <= run.joined + 1;
+            run.isOneByOne = run.isOneByOne && step.joined.size() <= 1 &&
+                             run.joined.size() <= run.departures.size() + 1 &&
+                             run.departures.size() <= run.joined.size() + 1;
         }
         run.interruptsOthers = 2 * interruptions > run.departures.size();
         return run;
@@ -307,9 +311,7 @@ private:
     static EventKind loopKind(const RebalanceRun& run) {
         const bool isFrequent =
             run.toMs == kStillGoing || run.toMs - run.fromMs < kMinJobPeriodMs * (std::ssize(run.departures) - 1);
-        const bool isStatic = std::ranges::all_of(run.departures, [](const RebalanceRun::Departure& departure) {
-            return departure.reason == GroupReason::StaticReplaced;
-        });
+        const bool isStatic = run.departures.empty() || run.isOfStaticMembers();
         const bool hasCrashes = 2 * run.failures() > run.departures.size();
         return hasCrashes || (isFrequent && run.interruptsOthers && !isStatic) ? EventKind::CrashLoop
                                                                                : EventKind::Restart;
@@ -326,14 +328,17 @@ private:
 
     static EventKind kindOf(const RebalanceRun& run, Steps steps) {
         const MembershipStep& first = steps.front();
-        const std::size_t replaced = std::min(run.joined, run.departures.size());
+        const std::size_t replaced = std::min(run.joined.size(), run.departures.size());
         if ((run.wasEmpty && run.failures() > 0) || diedBeforeAnyJoined(run, steps)) {
             return EventKind::Outage;
+        }
+        if (run.haveReturned) {
+            return EventKind::Rebalance;
         }
         if (replaced > 0) {
             return replaced == 1 || run.wasEmpty ? EventKind::Restart : EventKind::Deployment;
         }
-        if (run.joined > 0) {
+        if (!run.joined.empty()) {
             return first.membersBefore == 0 ? EventKind::Start : EventKind::Scaling;
         }
         const bool areAllLeaving = std::ranges::all_of(
@@ -359,6 +364,11 @@ std::size_t RebalanceRun::failures() const {
     return static_cast<std::size_t>(std::ranges::count_if(departures, isFailure, &Departure::reason));
 }
 
+bool RebalanceRun::isOfStaticMembers() const {
+    const auto isRestart = [](const Departure& one) { return one.reason == GroupReason::StaticReplaced; };
+    return !departures.empty() && std::ranges::all_of(departures, isRestart);
+}
+
 std::size_t RebalanceRuns::positionAt(std::int64_t timeMs) const {
     return static_cast<std::size_t>(std::ranges::lower_bound(list, timeMs, {}, &RebalanceRun::toMs) - list.begin());
 }
@@ -372,37 +382,6 @@ Departures runDepartures(const TimelineSnapshot& timeline, std::size_t position)
     const std::int64_t fromMs = position > 0 ? runs->list[position - 1].toMs : -1;
     return fromMs == kStillGoing ? Departures()
                                  : departuresIn(timeline, {.fromMs = fromMs + 1, .toMs = runs->list[position].toMs});
-}
-
-// A period belongs to the run that ended it. One that lasts, and one that Kafka Connect chose, belong to the run that
-// began it.
-UnreadCost runCost(const TimelineSnapshot& timeline, std::size_t position) {
-    const auto unread = unreadPartitions(timeline);
-    const auto runs = rebalanceRuns(timeline);
-    const RebalanceRun& run = runs->list[position];
-    const std::int64_t previousEndMs = position > 0 ? runs->list[position - 1].toMs : 0;
-    const std::int64_t endMs = std::min(run.toMs, timeline.lastMs);
-    const bool isConnect = timeline.protocolType == "connect";
-    UnreadSum sum;
-    const auto add = [&](const UnreadPeriod& period) {
-        const bool beginsHere = period.fromMs > previousEndMs && period.fromMs <= run.toMs;
-        if (period.cause == UnreadCause::NoMembers) {
-            sum.add(period, beginsHere ? 0 : run.fromMs, endMs);
-        } else if (beginsHere || (period.toMs != kStillGoing && !isConnect)) {
-            sum.add(period, 0, timeline.lastMs);
-            if (period.toMs == kStillGoing) {
-                sum.markIncomplete();
-            }
-        }
-    };
-    std::ranges::for_each(unread->endingIn(previousEndMs, isConnect ? kStillGoing : run.toMs), add);
-    if (!isConnect && run.toMs != kStillGoing) {
-        std::ranges::for_each(unread->endingIn(kStillGoing - 1, kStillGoing), add);
-    }
-    if (run.toMs == kStillGoing || !unread->isKnown(run.fromMs, run.toMs)) {
-        sum.markIncomplete();
-    }
-    return sum.cost();
 }
 
 }  // namespace brokerscope

@@ -25,15 +25,18 @@ struct RebalanceRun {
     std::int64_t toMs = 0;                  // kStillGoing: its last rebalance is in progress
     std::size_t firstRebalance = 0;         // a position in the timeline's list
     std::size_t rebalances = 0;
-    std::size_t joined = 0;
+    std::vector<MemberIndex> joined = {};
     std::vector<Departure> departures = {};
     bool isLoop = false;      // members kept leaving and coming back
     bool isOneByOne = false;  // no two members were ahead of their counterparts
     bool wasEmpty = false;    // at some time after its start
     bool endsEmpty = false;
     bool interruptsOthers = false;  // most of its departures made other members rebalance
+    bool haveReturned = false;      // its members failed, and joined again under the same names
+    std::string earlierStem = {};   // of a rollback: what the names of its members began with before
 
     std::size_t failures() const;
+    bool isOfStaticMembers() const;  // it has departures, and all are restarts of static members
 };
 
 struct RebalanceRuns {
@@ -48,7 +51,5 @@ std::shared_ptr<const RebalanceRuns> rebalanceRuns(const TimelineSnapshot& timel
 
 // Those of the run at that position.
 Departures runDepartures(const TimelineSnapshot& timeline, std::size_t position);
-// Of the run at that position. The time between a stop and a much later start belongs to neither.
-UnreadCost runCost(const TimelineSnapshot& timeline, std::size_t position);
 
 }  // namespace brokerscope

@@ -389,12 +389,12 @@ void reportTopicsBelowMinIsr(const std::map<std::string, GroupLag>& lags, Findin
 
 }  // namespace
 
-std::string fetchRecordCommand(const TopicRecordPlace& record) {
+std::string fetchRecordCommand(const TopicRecordPlace& record, int count) {
     if (suggestedArgument(record.topic).empty()) {
         return {};
     }
-    return fmt::format("bscope -b BROKER fetch {}:{} --from {} --max 1", suggestedArgument(record.topic),
-                       record.partition, record.offset);
+    return fmt::format("bscope -b BROKER fetch {}:{} --from {} --max {}", suggestedArgument(record.topic),
+                       record.partition, record.offset, count);
 }
 
 std::string_view findingCodeOf(LagState state) {

@@ -6,7 +6,7 @@
 namespace brokerscope {
 
 // The bscope command that prints it; empty if the topic's name is unsafe in a shell.
-std::string fetchRecordCommand(const TopicRecordPlace& record);
+std::string fetchRecordCommand(const TopicRecordPlace& record, int count = 1);
 
 // The code of the finding that a partition in this state gets. Empty: it gets none.
 std::string_view findingCodeOf(LagState state);

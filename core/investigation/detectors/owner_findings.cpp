@@ -1,7 +1,11 @@
 #include "core/investigation/detectors/owner_findings.h"
 
 #include "core/base/saturated.h"
+#include "core/base/strings/counted.h"
+#include "core/base/strings/rounded_duration.h"
 #include "core/groups/causes/member_progress.h"
+#include "core/groups/lag/group_activity.h"
+#include "core/groups/timeline/member_names.h"
 
 #include <fmt/format.h>
 
@@ -59,9 +63,31 @@ void reportGrowth(const TimelineSnapshot& timeline, const GroupLag& lag, const L
     reportOwner(code, timeline, cause->owner, std::move(growth), tallies);
 }
 
+void reportSilentMembers(const TimelineSnapshot& timeline, const GroupLag& lag, FindingTallies& tallies) {
+    for (const SilentMember& silent : stillSilentMembers(timeline, lag)) {
+        if (silent.isStuck) {
+            continue;
+        }
+        const std::string detail =
+            fmt::format("{} has not committed for {}, and usually does every {}. Records wait in its {}", silent.name,
+                        roundedDuration(lag.timeMs - silent.sinceMs), roundedDuration(silent.usualMs),
+                        counted(silent.partitions, "partition"));
+        reportOwner("CONSUMER_STUCK/member", timeline,
+                    {.members = {findMember(timeline.lanes, silent.memberId)}, .host = {}, .peers = {}, .name = {}},
+                    {.timeMs = lag.timeMs,
+                     .evidence = {},
+                     .detail = detail,
+                     .events = {silent.commit},
+                     .lastedMs = lag.timeMs - silent.sinceMs,
+                     .values = {.isOngoing = true}},
+                    tallies);
+    }
+}
+
 }  // namespace
 
 void reportSharedOwners(const TimelineSnapshot& timeline, const GroupLag& lag, FindingTallies& tallies) {
+    reportSilentMembers(timeline, lag, tallies);
     for (const LagEpisode& episode : episodesOf(lag)) {
         const bool isPastGrowth = episode.state == LagState::Growing && !episode.isOpen();
         const bool isStall = episode.state == LagState::Stuck && episode.isOngoing();

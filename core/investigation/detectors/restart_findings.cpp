@@ -14,6 +14,8 @@ namespace brokerscope {
 namespace {
 
 constexpr std::int64_t kMsPerLifeSecond = 1'000;
+// A member may die on any record of its first poll, which has this many by default.
+constexpr int kRecordsAfterCommit = 500;
 
 class RestartRules {
 public:
@@ -90,6 +92,9 @@ private:
                 loop.blockingRecord = {
                     .topic = fatal->topic, .partition = fatal->partition, .offset = fatal->recordOffset()};
                 loop.next = fetchRecordCommand(*loop.blockingRecord);
+                if (fatal->odd.offset < 0) {
+                    loop.next = fetchRecordCommand(*loop.blockingRecord, kRecordsAfterCommit);
+                }
                 loop.values.isOngoing = fatal->stall->isOpen;
                 loop.values.onsetMs = fatal->stall->fromMs;
                 loop.values.untilMs = fatal->stall->toMs;

@@ -2,8 +2,11 @@
 
 #include "core/base/strings/counted.h"
 #include "core/base/strings/rounded_duration.h"
+#include "core/groups/lag/lag_episodes.h"
 #include "core/groups/timeline/group_tasks.h"
+#include "core/groups/timeline/late_member.h"
 #include "core/groups/timeline/member_names.h"
+#include "core/groups/timeline/member_pauses.h"
 #include "core/groups/timeline/shared_host.h"
 #include "core/groups/timeline/unread_partitions.h"
 
@@ -118,6 +121,91 @@ bool hasSeenJoins(const Rebalance& rebalance) {
     });
 }
 
+FindingSubject subjectOfLateMember(const TimelineSnapshot& timeline, MemberIndex member, Occurrence& occurrence) {
+    const MemberLane& lane = timeline.lanes.members[static_cast<std::size_t>(member)];
+    occurrence.memberId = lane.memberId;
+    FindingSubject subject{.group = timeline.group};
+    if (!lane.clientId.empty()) {
+        subject.clientId = lane.clientId;
+    }
+    return subject;
+}
+
+// Empty: its last commit is unknown.
+std::string lastCommitClause(const LateMember& late, std::int64_t waitFromMs) {
+    if (late.lastCommitMs < 0) {
+        return {};
+    }
+    return fmt::format(", whose last commit was {} before it began", roundedDuration(waitFromMs - late.lastCommitMs));
+}
+
+// False: commits single out no member.
+bool reportLateMember(const TimelineSnapshot& timeline, const LaneSpan& wait, Occurrence stall,
+                      FindingTallies& tallies) {
+    const auto late = lateMember(timeline, wait);
+    if (!late) {
+        return false;
+    }
+    stall.detail = fmt::format("{} for {}{}", roundedDuration(std::min(wait.toMs, timeline.lastMs) - wait.fromMs),
+                               shortMemberName(timeline.lanes, late->member), lastCommitClause(*late, wait.fromMs));
+    stall.isInferred = true;
+    const FindingSubject subject = subjectOfLateMember(timeline, late->member, stall);
+    tallies.hit(wait.toMs == kStillGoing ? "SLOW_REJOIN/holding" : "SLOW_REJOIN/held", subject, stall);
+    return true;
+}
+
+// Only polls show that a rebalance lasts. A log or a capture may merely lack its end.
+void reportOngoingWait(const TimelineSnapshot& timeline, FindingTallies& tallies) {
+    const LaneSpan& wait = timeline.rebalances.back().span;
+    const std::int64_t waitedMs = timeline.lastMs - wait.fromMs;
+    const EventEvidence state = stateEvidence(timeline, timeline.lastMs);
+    if (wait.toMs <= timeline.lastMs || waitedMs < kMinHarmfulPauseMs || state.source != EventSource::Describe) {
+        return;
+    }
+    const Occurrence stall{.timeMs = timeline.lastMs,
+                           .evidence = {},
+                           .detail = "has been in progress for " + roundedDuration(waitedMs),
+                           .events = {state},
+                           .lastedMs = waitedMs,
+                           .values = {.isOngoing = true}};
+    if (!reportLateMember(timeline, {.fromMs = wait.fromMs, .doubtMs = wait.doubtMs}, stall, tallies)) {
+        tallies.hit("SLOW_REJOIN/stall", {.group = timeline.group}, stall);
+    }
+}
+
+// When most partitions last advanced in a stall of all of them that the rebalance ended. Nothing: it ended none.
+std::optional<std::int64_t> startOfFullStall(const TimelineSnapshot& timeline, const Rebalance& rebalance,
+                                             const GroupLag& lag) {
+    for (const LagEpisode& episode : episodesOf(lag)) {
+        if (episode.state == LagState::Stuck && !episode.isOpen() && episode.fromMs() < rebalance.span.fromMs &&
+            endsFullStall(timeline, rebalance.span.toMs, episode.partitionCount(), episode.toMs())) {
+            std::vector<std::int64_t> startsMs;
+            std::ranges::transform(episode.parts, std::back_inserter(startsMs), &LagEpisode::Part::fromMs);
+            std::ranges::sort(startsMs);
+            return startsMs[startsMs.size() / 2];
+        }
+    }
+    return std::nullopt;
+}
+
+// A wait without a pause in the timeline: cooperative members go on reading, and records show only a rebalance's end.
+void reportHiddenWait(const TimelineSnapshot& timeline, const Rebalance& rebalance, const GroupLag& lag,
+                      FindingTallies& tallies) {
+    LaneSpan wait = rebalance.span;
+    if (wait.toMs - wait.fromMs < kMinHarmfulPauseMs || wait.certainty == Certainty::Inferred) {
+        wait.fromMs = startOfFullStall(timeline, rebalance, lag).value_or(wait.toMs);
+        wait.doubtMs = kRebalanceNoticeMs;
+    }
+    if (wait.toMs - wait.fromMs >= kMinHarmfulPauseMs) {
+        reportLateMember(timeline, wait,
+                         {.timeMs = wait.toMs,
+                          .evidence = {},
+                          .events = {stateEvidence(timeline, wait.fromMs), stateEvidence(timeline, wait.toMs)},
+                          .values = {.onsetMs = wait.fromMs, .isOngoing = false}},
+                         tallies);
+    }
+}
+
 // Of the longest harmful pause that the rebalance ended.
 void reportStall(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::span<const UnreadPeriod> periods,
                  FindingTallies& tallies) {
@@ -133,25 +221,33 @@ void reportStall(const TimelineSnapshot& timeline, const Rebalance& rebalance, s
     if (longest == nullptr) {
         return;
     }
-    const MemberIndex slowest = longest->cause == UnreadCause::Revocation ? longest->member : rebalance.slowest;
-    std::string detail = "stopped " + pauseClause(timeline, sum.cost(), "");
-    FindingSubject subject{.group = timeline.group};
-    Occurrence stall{.timeMs = longest->toMs, .evidence = {}};
+    Occurrence stall{.timeMs = longest->toMs,
+                     .evidence = {},
+                     .detail = "stopped " + pauseClause(timeline, sum.cost(), ""),
+                     .isInferred = longest->fromMs < rebalance.span.fromMs - rebalance.span.doubtMs,
+                     .events = {stateEvidence(timeline, longest->fromMs), stateEvidence(timeline, longest->toMs)},
+                     .values = {.onsetMs = longest->fromMs, .isOngoing = false}};
+    const bool isRevocation = longest->cause == UnreadCause::Revocation;
+    const MemberIndex slowest = isRevocation ? longest->member : rebalance.slowest;
     if (slowest != MemberIndex::None) {
-        const MemberLane& lane = timeline.lanes.members[static_cast<std::size_t>(slowest)];
-        detail += fmt::format(", waiting for {}{}", shortMemberName(timeline.lanes, slowest),
-                              longest->cause == UnreadCause::Revocation ? " to revoke" : "");
-        subject.clientId = lane.clientId.empty() ? std::nullopt : std::optional(lane.clientId);
-        stall.memberId = lane.memberId;
+        stall.detail =
+            fmt::format("{} for {}{}", roundedDuration(longest->toMs - longest->fromMs),
+                        shortMemberName(timeline.lanes, slowest), isRevocation ? " to revoke its partitions" : "");
+        const FindingSubject subject = subjectOfLateMember(timeline, slowest, stall);
+        tallies.hit("SLOW_REJOIN/held", subject, stall);
+    } else if (!reportLateMember(timeline, {.fromMs = longest->fromMs, .toMs = longest->toMs}, stall, tallies)) {
+        tallies.hit("SLOW_REJOIN/stall", {.group = timeline.group}, stall);
     }
-    stall.detail = std::move(detail);
-    stall.events = {stateEvidence(timeline, longest->fromMs), stateEvidence(timeline, longest->toMs)};
-    stall.isInferred = longest->fromMs < rebalance.span.fromMs - rebalance.span.doubtMs;
-    stall.values = {.onsetMs = longest->fromMs, .isOngoing = false};
-    tallies.hit("SLOW_REJOIN/stall", subject, stall);
 }
 
 }  // namespace
+
+bool endsFullStall(const TimelineSnapshot& timeline, std::int64_t rebalanceEndMs, std::size_t stalledPartitions,
+                   std::int64_t stallEndMs) {
+    constexpr std::int64_t kMaxFirstCommitMs = 10'000;  // two default commit intervals
+    return rebalanceEndMs <= stallEndMs && stallEndMs - rebalanceEndMs <= kMaxFirstCommitMs && stalledPartitions > 1 &&
+           stalledPartitions == unreadPartitions(timeline)->partitionCount();
+}
 
 void reportFailures(const TimelineSnapshot& timeline, std::span<const MemberFailure> failures,
                     FindingTallies& tallies) {
@@ -167,10 +263,11 @@ void reportFailures(const TimelineSnapshot& timeline, std::span<const MemberFail
 }
 
 // Where the members' own joins are seen, SLOW_REJOIN names the late one. Connect leaves tasks unassigned on purpose.
-void reportStalls(const TimelineSnapshot& timeline, FindingTallies& tallies) {
+void reportStalls(const TimelineSnapshot& timeline, const GroupLag& lag, FindingTallies& tallies) {
     if (timeline.protocolType == "connect" || timeline.type == GroupType::Share || timeline.rebalances.empty()) {
         return;
     }
+    reportOngoingWait(timeline, tallies);
     const auto unread = unreadPartitions(timeline);
     for (const RebalanceRun& run : rebalanceRuns(timeline)->list) {
         const Rebalance* worst = nullptr;
@@ -184,6 +281,8 @@ void reportStalls(const TimelineSnapshot& timeline, FindingTallies& tallies) {
             if (const UnreadCost cost = rebalanceCost(timeline, at); cost.isHarmful && cost.longestMs.value > worstMs) {
                 worst = &rebalance;
                 worstMs = cost.longestMs.value;
+            } else if (!cost.isHarmful) {
+                reportHiddenWait(timeline, rebalance, lag, tallies);
             }
         }
         if (worst != nullptr) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/lag/group_lag.h"
 #include "core/groups/timeline/rebalance_runs.h"
 #include "core/investigation/findings/finding_tallies.h"
 
@@ -21,6 +22,11 @@ struct MemberFailure {
 // them.
 void reportFailures(const TimelineSnapshot& timeline, std::span<const MemberFailure> failures, FindingTallies& tallies);
 // The runs without a failure in which partitions were not read for long.
-void reportStalls(const TimelineSnapshot& timeline, FindingTallies& tallies);
+void reportStalls(const TimelineSnapshot& timeline, const GroupLag& lag, FindingTallies& tallies);
+
+// Whether a stall had all partitions of the group, and ended with that rebalance or lasts with it. Records do not show
+// when a rebalance began, so the stall may have been its wait. Times are ms since 1970.
+bool endsFullStall(const TimelineSnapshot& timeline, std::int64_t rebalanceEndMs, std::size_t stalledPartitions,
+                   std::int64_t stallEndMs);
 
 }  // namespace brokerscope

@@ -119,7 +119,7 @@ public:
             checkWaits(rebalance);
             reportRepeatedGenerations(m_timeline, rebalance, m_tallies);
         }
-        reportStalls(m_timeline, m_tallies);
+        reportStalls(m_timeline, lag, m_tallies);
         reportConnectDelays(m_timeline, m_tallies);
         reportSharedOwners(m_timeline, lag, m_tallies);
         if (lag.status == nullptr || std::ranges::none_of(lag.status->partitions, &PartitionVerdict::lacksSubscriber)) {

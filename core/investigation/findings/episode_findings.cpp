@@ -140,10 +140,21 @@ Finding findingOfSum(const EpisodePart& sum) {
     return finding;
 }
 
+void addSpans(const Episode& episode, std::vector<FindingSpan>& spans) {
+    for (const EpisodePart* part : episode.parts) {
+        FindingSpan& span =
+            spans.emplace_back(part->onsetMs, part->span.fromMs, part->span.toMs, part->latest.memberId);
+        if (part->kind->isSharedCause || part->code() == "SLOW_REJOIN") {
+            span.message = findingMessage(*part);
+        }
+    }
+}
+
 }  // namespace
 
 std::vector<Finding> findingsOfEpisodes(std::vector<EpisodePart> parts, const SubjectInfo& subjects) {
     std::map<FindingKey, std::vector<FindingEpisode>> episodes;
+    std::map<FindingKey, std::vector<FindingSpan>> spans;
     for (const Episode& episode : joinEpisodes(parts)) {
         settleEpisode(episode, subjects);
     }
@@ -154,6 +165,9 @@ std::vector<Finding> findingsOfEpisodes(std::vector<EpisodePart> parts, const Su
             listed.erase(listed.begin() + 1);
         }
         listed.push_back(episode.span);
+        if (episode.parts.front()->subject.group) {
+            addSpans(episode, spans[findingKey(*episode.parts.front())]);
+        }
     }
     // One bad record holds up all partitions of its consumer, in every topic, so none of them may be singled out.
     std::map<FindingSubject, std::uint64_t> stalls;
@@ -171,6 +185,7 @@ std::vector<Finding> findingsOfEpisodes(std::vector<EpisodePart> parts, const Su
         Finding& finding = findings.emplace_back(findingOfSum(sum));
         finding.advice = findingAdvice(sum, stalls[{sum.subject.clientId, sum.subject.group}] > 1, subjects);
         finding.episodes = std::move(episodes[key]);
+        finding.spans.list = std::move(spans[key]);
     }
     std::ranges::stable_sort(findings, {}, &Finding::firstMs);
     sortFindings(findings);

@@ -42,6 +42,17 @@ bool concernsGroup(const Finding& finding, const std::string& group) {
     return finding.subject.group == group || std::ranges::binary_search(finding.affectedGroups, group);
 }
 
+std::vector<FindingSpan> spansOfEpisodes(const Finding& finding) {
+    if (finding.episodes.empty()) {
+        return {{finding.timeMs, finding.timeMs, finding.timeMs, finding.memberId}};
+    }
+    std::vector<FindingSpan> spans;
+    for (const FindingEpisode& episode : finding.episodes) {
+        spans.push_back({episode.fromMs, episode.fromMs, episode.toMs, finding.memberId});
+    }
+    return spans;
+}
+
 namespace {
 
 const Citation* bestCitation(const Finding& finding, bool needsExchange) {

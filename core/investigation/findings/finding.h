@@ -50,6 +50,22 @@ struct FindingEpisode {
     bool operator==(const FindingEpisode&) const = default;
 };
 
+// Occurrences of a finding within about ten seconds, which relate it to an event.
+struct FindingSpan {
+    std::int64_t onsetMs = 0;  // `fromMs` or earlier
+    std::int64_t fromMs = 0;
+    std::int64_t toMs = 0;
+    std::string memberId = {};
+    std::string message = {};  // as if there were no others; empty: it is not needed
+};
+
+// They refine a finding's episodes, and are derived again after loading, so they make no two findings differ.
+struct FindingSpans {
+    std::vector<FindingSpan> list = {};  // ascending by their start
+
+    bool operator==(const FindingSpans& /*other*/) const { return true; }
+};
+
 // The time that findings are wanted for, in ms since 1970. Both ends belong to it.
 struct FindingPeriod {
     std::int64_t sinceMs = INT64_MIN;
@@ -89,6 +105,7 @@ struct Finding {
 
     std::vector<FindingEpisode> episodes = {};  // ascending: the first and the latest, at most 20
     std::optional<bool> isOngoing = {};         // at the end of the observation; nothing: unknown
+    FindingSpans spans = {};                    // of a finding about a group
 
     bool operator==(const Finding&) const = default;
 };
@@ -99,6 +116,9 @@ std::string subjectText(const Finding& finding);
 bool namesSharedCause(const Finding& finding);
 // Whether it is about that group, or about a broker that affected it.
 bool concernsGroup(const Finding& finding, const std::string& group);
+
+// For a finding without spans: one for each episode.
+std::vector<FindingSpan> spansOfEpisodes(const Finding& finding);
 
 // The citation that shows the problem best: of the latest occurrence a log line, else a field, exchange or record.
 // Null: the finding has no evidence.

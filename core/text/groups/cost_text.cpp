@@ -49,8 +49,13 @@ std::string_view kindNoun(EventKind kind) {
     return kNouns.at(static_cast<std::size_t>(kind));
 }
 
-// A ratio needs two figures that are no bounds.
-std::string comparisonWith(const EventSentence& event, const ComparedEvent& other, std::string_view remark,
+bool isSurelyLess(const Figure& one, const Figure& other) {
+    return one.isKnown() && other.isKnown() && one.bound != Figure::Bound::AtLeast &&
+           other.bound != Figure::Bound::AtMost && one.value < other.value;
+}
+
+// A ratio needs two figures that are no bounds. Empty: the bounds leave open which cost more.
+std::string comparisonWith(const InvestigationEvent& event, const ComparedEvent& other, std::string_view remark,
                            const EventTextOptions& options) {
     constexpr double kMinDistinctRatio = 1.25;
     const auto dayOf = [&options](std::int64_t timeMs) {
@@ -61,13 +66,13 @@ std::string comparisonWith(const EventSentence& event, const ComparedEvent& othe
     const std::string name =
         fmt::format("{} of {}{}{}", kindNoun(event.kind), day, secondsText(other.fromMs, options), remark);
     const Figure& own = event.cost.partitionMs;
-    if (!other.partitionMs.isKnown()) {
-        return fmt::format("The cost of the {} is unknown.", name);
-    }
     if (own.bound != Figure::Bound::About || other.partitionMs.bound != Figure::Bound::About ||
         std::min(own.value, other.partitionMs.value) < kWholeSecondMs) {
-        return fmt::format("The {}{} cost {} partition-seconds.", name, remark.empty() ? "" : ",",
-                           partitionSecondsLabel(other.partitionMs));
+        if (!isSurelyLess(own, other.partitionMs) && !isSurelyLess(other.partitionMs, own)) {
+            return {};
+        }
+        return fmt::format("The {}{} had a total pause of {}.", name, remark.empty() ? "" : ",",
+                           pauseLabel(other.partitionMs));
     }
     const double ratio = static_cast<double>(own.value) / static_cast<double>(other.partitionMs.value);
     if (ratio >= kMinDistinctRatio) {
@@ -87,22 +92,6 @@ std::string allLabel(std::size_t count, std::string_view noun) {
 
 std::string pauseLabel(const Figure& ms) {
     return marked(ms, ms.value == 0 ? "0 s" : pauseDuration(ms.value));
-}
-
-std::string partitionSecondsLabel(const Figure& partitionMs) {
-    constexpr std::int64_t kMinWholeMs = 10'000;
-    constexpr std::int64_t kTenthMs = 100;
-    const std::int64_t unitMs = partitionMs.value < kMinWholeMs ? kTenthMs : kWholeSecondMs;
-    // A bound stays one.
-    std::int64_t roundingMs = unitMs / 2;
-    if (partitionMs.bound != Figure::Bound::About) {
-        roundingMs = partitionMs.bound == Figure::Bound::AtMost ? unitMs - 1 : 0;
-    }
-    const std::int64_t units = partitionMs.value / unitMs + (partitionMs.value % unitMs + roundingMs) / unitMs;
-    if (unitMs == kWholeSecondMs || units == 0) {
-        return marked(partitionMs, groupedDigits(units));
-    }
-    return marked(partitionMs, fmt::format("{:.1f}", static_cast<double>(units * unitMs) / kWholeSecondMs));
 }
 
 std::string countFigureLabel(const Figure& count) {
@@ -132,38 +121,36 @@ std::string pauseHeadline(const TimelineSnapshot& timeline, const UnreadCost& co
     }
     const bool isInTurn = peak > 0 && 2 * peak <= count && cost.partitionMs.bound == Figure::Bound::About;
     const std::string atOnce = isInTurn ? fmt::format(" at most {} at once,", peak) : "";
+    // A lower bound would read as if it held for each of them.
+    if (cost.longestMs.bound == Figure::Bound::AtLeast && count > 1 &&
+        cost.partitionMs.value / cost.partitions.value < cost.longestMs.value / 2) {
+        return fmt::format("{} paused, the longest for {}{}", subject, bound, pauseDuration(cost.longestMs.value));
+    }
     return fmt::format("{} paused,{} for {}{}", subject, atOnce, bound, pauseDuration(cost.longestMs.value));
 }
 
-std::string costLine(const EventSentence& event) {
-    const UnreadCost& cost = event.cost;
-    std::vector<std::string> figures;
-    if (cost.partitionMs.isKnown()) {
-        figures.push_back(partitionSecondsLabel(cost.partitionMs) + " partition-seconds");
-    } else if (event.rebalances > 0) {
-        figures.emplace_back("pauses unknown");
+std::string costLine(const InvestigationEvent& event) {
+    std::string total = pauseLabel(event.cost.partitionMs);
+    if (total.empty() && event.rebalances > 0) {
+        total = "unknown";
     }
-    if (cost.longestMs.isKnown() && !isFree(cost)) {
-        figures.push_back("longest pause " + pauseLabel(cost.longestMs));
+    const std::string peak = countFigureLabel(event.peakLag);
+    if (total.empty()) {
+        return peak.empty() ? "" : fmt::format("Peak lag {}.", peak);
     }
-    if (event.rebalances > 0) {
-        figures.push_back(counted(event.rebalances, "rebalance"));
-    }
-    if (event.peakLag.isKnown()) {
-        figures.push_back("peak lag " + countFigureLabel(event.peakLag));
-    }
-    return figures.empty() ? "" : fmt::format("Cost: {}.", fmt::join(figures, ", "));
+    return fmt::format("Total pause {}{}.", total, peak.empty() ? "" : ", peak lag " + peak);
 }
 
-std::string comparisonText(const EventSentence& event, const EventTextOptions& options) {
+std::string comparisonText(const InvestigationEvent& event, const EventTextOptions& options) {
     if (!event.previous || isFree(event.cost)) {
         return {};
     }
-    std::string text = comparisonWith(event, *event.previous, {}, options);
+    std::vector<std::string> sentences{comparisonWith(event, *event.previous, {}, options)};
     if (event.lastHarmless) {
-        text += ' ' + comparisonWith(event, *event.lastHarmless, ", the last without a warning", options);
+        sentences.push_back(comparisonWith(event, *event.lastHarmless, ", the last harmless one", options));
     }
-    return text;
+    std::erase(sentences, std::string());
+    return fmt::format("{}", fmt::join(sentences, " "));
 }
 
 }  // namespace brokerscope

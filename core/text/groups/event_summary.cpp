@@ -4,6 +4,7 @@
 #include "core/text/formats/assignment_text.h"
 #include "core/text/formats/markdown_text.h"
 #include "core/text/groups/cost_text.h"
+#include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_labels.h"
 
 #include <fmt/format.h>
@@ -23,11 +24,13 @@ std::string periodText(std::int64_t fromMs, std::int64_t toMs, const EventTextOp
     return from == to ? from : fmt::format("{} to {}", from, to);
 }
 
-EventSummary::Entry entryOf(const EventSentence& event, bool namesGroup, const EventTextOptions& options) {
+EventSummary::Entry entryOf(const InvestigationEvent& event, bool namesGroup, const EventTextOptions& options) {
     EventSummary::Entry entry{
         .title = periodText(event.fromMs, event.toMs, options), .lines = {event.message}, .severity = event.severity};
     entry.title += namesGroup && !event.group.empty() ? ", " + event.group : "";
-    entry.title += event.caption.empty() || event.group.empty() ? "" : ": " + event.caption;
+    if (!event.caption.empty()) {
+        entry.title += ": " + event.title();
+    }
     entry.lines.emplace_back(event.isUnfinished ? "Its end was not seen." : "");
     entry.lines.push_back(costLine(event));
     entry.lines.push_back(comparisonText(event, options));
@@ -41,41 +44,41 @@ EventSummary::Entry entryOf(const EventSentence& event, bool namesGroup, const E
 
 }  // namespace
 
-EventSummary eventSummary(std::string title, std::span<const EventSentence> events, bool namesGroups,
+EventSummary eventSummary(std::string title, std::span<const InvestigationEvent> events, bool namesGroups,
                           const EventTextOptions& options) {
-    std::vector<const EventSentence*> sorted;
+    std::vector<const InvestigationEvent*> sorted;
     std::ranges::transform(events.rbegin(), events.rend(), std::back_inserter(sorted),
-                           [](const EventSentence& event) { return &event; });
-    std::ranges::stable_sort(sorted, {}, &EventSentence::fromMs);
+                           [](const InvestigationEvent& event) { return &event; });
+    std::ranges::stable_sort(sorted, {}, &InvestigationEvent::fromMs);
     EventSummary summary{.title = std::move(title), .notes = {}, .entries = {}};
-    for (const EventSentence* event : sorted) {
+    for (const InvestigationEvent* event : sorted) {
         summary.entries.push_back(entryOf(*event, namesGroups, options));
     }
     return summary;
 }
 
 EventSummary groupEventSummary(const TimelineSnapshot& timeline, const GroupLag& lag,
-                               std::span<const EventSentence> events, const LaneSpan& period,
+                               std::span<const InvestigationEvent> events, const LaneSpan& period,
                                const EventTextOptions& options) {
     const std::int64_t fromMs = std::max(period.fromMs, timeline.firstMs);
     const std::int64_t toMs = std::max(fromMs, std::min(period.toMs, std::max(timeline.lastMs, lag.timeMs)));
-    std::vector<EventSentence> within;
-    std::ranges::copy_if(events, std::back_inserter(within), [&period](const EventSentence& event) {
+    std::vector<InvestigationEvent> within;
+    std::ranges::copy_if(events, std::back_inserter(within), [&period](const InvestigationEvent& event) {
         return event.fromMs <= period.toMs && event.toMs >= period.fromMs;
     });
-    EventSummary summary = eventSummary("Group " + timeline.group, within, false, options);
+    EventSummary summary = eventSummary("Group " + timeline.group, withWholeMessages(within, timeline), false, options);
     summary.notes.push_back(fmt::format("{} to {}.", dateTimeText(fromMs, options), dateTimeText(toMs, options)));
     const auto unread = unreadWithLag(timeline, lag);
     const UnreadCost cost = unread->costWithin(fromMs, toMs);
-    const bool cutsEvent = std::ranges::any_of(within, [&period](const EventSentence& event) {
+    const bool cutsEvent = std::ranges::any_of(within, [&period](const InvestigationEvent& event) {
         return event.fromMs < period.fromMs || event.toMs > period.toMs;
     });
     if (cost.partitionMs.isKnown() && (within.size() != 1 || cutsEvent)) {
         summary.notes.push_back(isFree(cost)
                                     ? "No rebalance or departure paused a partition."
-                                    : fmt::format("{}. In all, that cost {} partition-seconds.",
+                                    : fmt::format("{}. The total pause is {}.",
                                                   pauseHeadline(timeline, cost, unread->peakWithin(fromMs, toMs)),
-                                                  partitionSecondsLabel(cost.partitionMs)));
+                                                  pauseLabel(cost.partitionMs)));
     }
     if (cutsEvent) {
         summary.notes.emplace_back("An event that reaches beyond this period is listed with its whole cost.");

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/text/groups/event_sentence.h"
+#include "core/investigation/events/investigation_event.h"
 #include "core/text/groups/group_event_text.h"
 
 #include <span>
@@ -24,10 +24,10 @@ struct EventSummary {
 
 // Of one group's events that overlap the period, whose end may be kStillGoing. `lag` is its latest reading, or a gap.
 EventSummary groupEventSummary(const TimelineSnapshot& timeline, const GroupLag& lag,
-                               std::span<const EventSentence> events, const LaneSpan& period,
+                               std::span<const InvestigationEvent> events, const LaneSpan& period,
                                const EventTextOptions& options = {});
-// Of exactly these events, which may be of several groups and of brokers.
-EventSummary eventSummary(std::string title, std::span<const EventSentence> events, bool namesGroups,
+// Of exactly these events, which may be of several groups and of brokers. Their messages must be whole.
+EventSummary eventSummary(std::string title, std::span<const InvestigationEvent> events, bool namesGroups,
                           const EventTextOptions& options = {});
 
 // Every text stays text.

@@ -16,14 +16,9 @@
 namespace brokerscope {
 namespace {
 
-constexpr auto kReasonLabels = std::to_array<std::string_view>(
-    {"unknown", "joined", "left", "timed out", "stopped polling", "fenced", "static member replaced",
-     "subscription changed", "topics changed", "configuration changed", "assignor changed", "coordinator moved",
-     "protocol migration", "leader rejoined", "rejoined", "probing rebalance", "timed out"});
 constexpr auto kPhaseLabels = std::to_array<std::string_view>(
     {"awaiting notice (next heartbeat)", "rejoin", "join phase", "SyncGroup", "target assignment",
      "awaiting revocation", "revocation", "awaiting assignment", "not logged"});
-static_assert(kReasonLabels.size() == static_cast<std::size_t>(GroupReason::EitherTimeout) + 1);
 static_assert(kPhaseLabels.size() == static_cast<std::size_t>(RebalancePhaseKind::NotLogged) + 1);
 
 std::size_t movedCount(const Rebalance& rebalance) {
@@ -33,11 +28,6 @@ std::size_t movedCount(const Rebalance& rebalance) {
 }
 
 }  // namespace
-
-std::string_view reasonLabel(GroupReason reason, bool isOfMember) {
-    return reason == GroupReason::Unknown && isOfMember ? "left or timed out"
-                                                        : kReasonLabels.at(static_cast<std::size_t>(reason));
-}
 
 std::string triggerLabel(GroupReason reason, const std::string& member) {
     return fmt::format("{}{}{}", member, member.empty() ? "" : " ", reasonLabel(reason, !member.empty()));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/group_tasks.h"
 
 #include <optional>
@@ -13,8 +14,6 @@ namespace brokerscope {
 // topics are returned as the peers sent them; the caller escapes the result for its medium. Durations have the format
 // of roundedDuration().
 
-// "timed out", "joined". Unknown is "left or timed out" for a member, else "unknown".
-std::string_view reasonLabel(GroupReason reason, bool isOfMember);
 // "web·7be0 timed out"; "topics changed" where `member` is empty.
 std::string triggerLabel(GroupReason reason, const std::string& member);
 std::string triggerLabel(const GroupLanes& lanes, const RebalanceTrigger& trigger);

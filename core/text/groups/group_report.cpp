@@ -45,11 +45,15 @@ std::vector<std::pair<UnreadCost, PartitionIndex>> partitionCosts(const Timeline
     return costs;
 }
 
-void appendEvents(std::string& out, const std::vector<EventSentence>& events, const EventTextOptions& options) {
+void appendEvents(std::string& out, const std::vector<InvestigationEvent>& events, const EventTextOptions& options) {
     out += fmt::format("\nEvents, newest first: {}\n", events.size());
-    for (const EventSentence& event : events) {
-        out += fmt::format("  {} {}\n", clockText(event.fromMs, options), escapedName(event.message));
-        for (const std::string& line : {costLine(event), comparisonText(event, options)}) {
+    for (const InvestigationEvent& event : events) {
+        out += fmt::format("  {} {}\n", clockText(event.fromMs, options), escapedName(event.title()));
+        std::string message;
+        if (event.message != event.title()) {
+            message = escapedName(event.message);
+        }
+        for (const std::string& line : {message, costLine(event), comparisonText(event, options)}) {
             out += line.empty() ? "" : fmt::format("{:{}}{}\n", "", kEventIndent, line);
         }
     }
@@ -78,7 +82,7 @@ void appendUnread(std::string& out, const TimelineSnapshot& timeline) {
     const GroupTasks tasks(timeline);
     const auto unread = unreadPartitions(timeline);
     const Figure paused = unread->costWithin(timeline.firstMs, timeline.lastMs).partitions;
-    out += fmt::format("\n{} not read at times: {}\n", tasks.hasTasks() ? "Tasks" : "Partitions",
+    out += fmt::format("\n{} not consumed at times: {}\n", tasks.hasTasks() ? "Tasks" : "Partitions",
                        paused.isKnown() ? fmt::format("{} of {}", countFigureLabel(paused), unread->partitionCount())
                                         : "unknown");
     const auto costs = partitionCosts(timeline);
@@ -205,13 +209,14 @@ std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebala
     return out;
 }
 
-std::string timelineReport(const TimelineSnapshot& facts, const LagHistory& lags, const EventTextOptions& options) {
+std::string timelineReport(const TimelineSnapshot& facts, const ConcludedEvents& events,
+                           const EventTextOptions& options) {
     std::string out = fmt::format("Group {} ({}), {} to {}\n", escapedName(facts.group), groupTypeName(facts.type),
                                   clockText(facts.firstMs, options), clockText(facts.lastMs, options));
     for (const std::string& line : groupSituation(facts, options)) {
         out += escapedName(line) + '\n';
     }
-    appendEvents(out, groupEvents(facts, lags), options);
+    appendEvents(out, withWholeMessages(events, facts), options);
     appendMembers(out, facts, options);
     out += fmt::format("\nRebalances: {}\n", facts.rebalances.size());
     for (const Rebalance& rebalance : facts.rebalances) {

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "core/groups/lag/group_lag.h"
 #include "core/groups/timeline/timeline_event.h"
 #include "core/groups/timeline/timeline_snapshot.h"
+#include "core/investigation/events/investigation_event.h"
 #include "core/text/groups/group_event_text.h"
 
 #include <string>
@@ -17,8 +17,8 @@ std::string rebalanceText(const TimelineSnapshot& facts, const Rebalance& rebala
 
 // The whole timeline: its events, blind periods, members with when they came and went, every rebalance, the partitions
 // that were not read for longest, violations with their rules, and what was left out by limits. Plain text; tables keep
-// their columns. `lags` add events and figures.
-std::string timelineReport(const TimelineSnapshot& facts, const LagHistory& lags = {},
+// their columns.
+std::string timelineReport(const TimelineSnapshot& facts, const ConcludedEvents& events = {},
                            const EventTextOptions& options = {});
 
 // A rebalance with names in the place of positions, as events have it.

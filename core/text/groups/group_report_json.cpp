@@ -132,11 +132,32 @@ void addReportStatus(JsonObject& object, std::string& out, const TimelineStatus&
     one.add("limitMet", status.limitMet);
 }
 
-void addEvent(JsonObject& object, std::string& out, const EventSentence& event) {
+void addEventFindings(JsonObject& object, std::string& out, const InvestigationEvent& event) {
+    std::vector<std::string_view> codes;
+    for (const SharedFinding& finding : event.findings) {
+        if (!std::ranges::contains(codes, finding->code)) {
+            codes.emplace_back(finding->code);
+        }
+    }
+    object.addKey("findings");
+    out += '[';
+    for (const std::string_view& code : codes) {
+        if (&code != &codes.front()) {
+            out += ',';
+        }
+        appendJsonString(out, code);
+    }
+    out += ']';
+}
+
+void addEvent(JsonObject& object, std::string& out, const InvestigationEvent& event) {
     constexpr double kMsPerSecond = 1'000;
     addTextOrNull(object, "from", eventTime(event.fromMs));
     addTextOrNull(object, "to", event.toMs == kStillGoing ? std::string() : eventTime(event.toMs));
+    object.add("title", shownName(event.title()));
     object.add("message", shownName(event.message));
+    addTextOrNull(object, "member", shownName(event.memberId));
+    addEventFindings(object, out, event);
     object.add("kind", eventKindName(event.kind));
     object.add("severity", severityName(event.severity));
     object.add("rebalances", std::uint64_t{event.rebalances});
@@ -161,7 +182,7 @@ void addEvent(JsonObject& object, std::string& out, const EventSentence& event) 
 }
 
 // The object is closed when this returns.
-void appendTimeline(std::string& out, const TimelineSnapshot& facts, const LagHistory& lags) {
+void appendTimeline(std::string& out, const TimelineSnapshot& facts, const ConcludedEvents& events) {
     JsonObject object(out);
     object.add("group", shownName(facts.group));
     object.add("type", groupTypeName(facts.type));
@@ -189,15 +210,15 @@ void appendTimeline(std::string& out, const TimelineSnapshot& facts, const LagHi
         addTextOrNull(one, "why", blind.why);
     });
     addReportStatus(object, out, facts.status);
-    addObjects(object, out, "events", groupEvents(facts, lags),
-               [&out](JsonObject& one, const EventSentence& event) { addEvent(one, out, event); });
+    addObjects(object, out, "events", withWholeMessages(events, facts),
+               [&out](JsonObject& one, const InvestigationEvent& event) { addEvent(one, out, event); });
 }
 
 }  // namespace
 
-std::string timelineJson(const TimelineSnapshot& facts, const LagHistory& lags) {
+std::string timelineJson(const TimelineSnapshot& facts, const ConcludedEvents& events) {
     std::string out;
-    appendTimeline(out, facts, lags);
+    appendTimeline(out, facts, events);
     return out;
 }
 

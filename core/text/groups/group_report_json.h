@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/groups/lag/group_lag.h"
+#include "core/investigation/events/investigation_event.h"
 #include "core/text/groups/group_report.h"
 
 #include <string>
@@ -11,9 +11,9 @@ namespace brokerscope {
 // epoch,assignmentEpoch,assignor}],"members":[{member,clientId,host,instanceId,replaces,"intervals":[{from,to,certainty,
 // epoch,away,assigned,pending,target}]}],"partitions":[{topic,partition,role,"intervals":[{from,to,certainty,ownership,
 // owner,next}]}],"rebalances":[…],"violations":[{rule,time,found,evidence}],"blind":[{from,to,source,total,why}],
-// "status":{…},"events":[{from,to,message}]}. Times as in events; null: still so. A rebalance has the fields of the
+// "status":{…},"events":[{from,to,title,…}]}. Times as in events; null: still so. A rebalance has the fields of the
 // event "rebalanceEnded" (appendEventJson), and from, to (null while it lasts), epochBefore, epochAfter,
 // triggers:[{reason,member,time,certainty,words,…evidence}], waitingFor:[…], foldedEpochs, interrupted.
-std::string timelineJson(const TimelineSnapshot& facts, const LagHistory& lags = {});
+std::string timelineJson(const TimelineSnapshot& facts, const ConcludedEvents& events = {});
 
 }  // namespace brokerscope

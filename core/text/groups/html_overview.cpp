@@ -36,7 +36,7 @@ constexpr std::size_t kMaxOverviewEvents = 200;
 constexpr auto kActivityClasses =
     std::to_array<std::string_view>({"none", "members", "commit", "unknown", "growing", "paused", "stalled"});
 constexpr auto kActivityNames = std::to_array<std::string_view>(
-    {"no members", "has members", "commit", "unknown", "lag growing", "short or planned pause", "not read"});
+    {"no members", "has members", "commit", "unknown", "lag growing", "short or planned pause", "not consumed"});
 
 struct HtmlAxis {
     std::int64_t fromMs = INT64_MAX;
@@ -101,9 +101,9 @@ std::string htmlTime(std::int64_t timeMs) {
     return time;
 }
 
-std::string eventsHtml(std::span<const EventSentence> events) {
+std::string eventsHtml(std::span<const InvestigationEvent> events) {
     std::string rows;
-    for (const EventSentence& event : events) {
+    for (const InvestigationEvent& event : events) {
         rows += fmt::format("<tr><td>{}</td><td class=\"{}\">{}</td></tr>\n", htmlTime(event.fromMs),
                             severityName(event.severity), htmlText(event.message));
     }
@@ -113,25 +113,12 @@ std::string eventsHtml(std::span<const EventSentence> events) {
     return R"(<table><tr><th style="width:13.5em">Time (UTC)</th><th>Event</th></tr>)" + rows + "</table>\n";
 }
 
-std::vector<EventSentence> overviewBrokerEvents(std::span<const HtmlLane> lanes, std::span<const Finding> findings) {
-    std::vector<SharedTimeline> timelines;
-    std::vector<EventSentence> ofGroups;
+std::string summaryHtml(std::span<const HtmlLane> lanes, std::span<const InvestigationEvent> brokers) {
+    std::vector<InvestigationEvent> events(brokers.begin(), brokers.end());
     for (const HtmlLane& lane : lanes) {
-        timelines.push_back(lane.timeline);
-        std::ranges::move(timelineEvents(*lane.timeline, {.max = kMaxOverviewEvents, .omitsRoutine = true}),
-                          std::back_inserter(ofGroups));
-    }
-    std::vector<EventSentence> brokers = brokerEvents(findings, timelines);
-    addCoordinatorMoves(brokers, ofGroups);
-    sortNewestFirst(brokers, kMaxOverviewEvents);
-    return brokers;
-}
-
-std::string summaryHtml(std::span<const HtmlLane> lanes, std::span<const EventSentence> brokers) {
-    std::vector<EventSentence> events(brokers.begin(), brokers.end());
-    for (const auto& [timeline, lags] : lanes) {
-        std::ranges::copy_if(groupEvents(*timeline, lags), std::back_inserter(events),
-                             [&lanes](const EventSentence& event) { return lanes.size() == 1 || !event.isRoutine; });
+        std::ranges::copy_if(lane.events, std::back_inserter(events), [&lanes](const InvestigationEvent& event) {
+            return lanes.size() == 1 || !event.isRoutine;
+        });
     }
     const std::size_t total = events.size();
     sortNewestFirst(events, kMaxOverviewEvents);
@@ -153,7 +140,7 @@ std::string summaryHtml(std::span<const HtmlLane> lanes, std::span<const EventSe
     return html + "</ul>\n";
 }
 
-std::string overviewHtml(std::span<const HtmlLane> lanes, std::span<const EventSentence> brokers,
+std::string overviewHtml(std::span<const HtmlLane> lanes, std::span<const InvestigationEvent> brokers,
                          std::span<const LaneSpan> brokersKnown) {
     HtmlAxis axis;
     for (const HtmlLane& lane : lanes) {
@@ -170,9 +157,9 @@ std::string overviewHtml(std::span<const HtmlLane> lanes, std::span<const EventS
         brokerBars += axis.bar("up", known.fromMs, known.toMs);
     }
     std::string bands;
-    for (const EventSentence& event : brokers) {
-        brokerBars += axis.bar("away", event.fromMs, event.toMs, event.caption);
-        bands += axis.bar("band", event.fromMs, event.toMs);
+    for (const InvestigationEvent& event : brokers) {
+        brokerBars += axis.bar("away", event.outage.fromMs, event.outage.toMs, event.caption);
+        bands += axis.bar("band", event.outage.fromMs, event.outage.toMs);
     }
     std::string html = fmt::format("<h2>All groups</h2>\n<table class=\"lanes\"><tr><th style=\"width:13.5em\">UTC</th>"
                                    "<th>{}<span style=\"float:right\">{}</span></th></tr>\n",

@@ -167,7 +167,9 @@ std::vector<HtmlLane> lanesOf(const HtmlReport& report, const std::vector<Shared
     std::vector<HtmlLane> lanes;
     for (const SharedTimeline& timeline : groups) {
         const auto lags = report.lags.find(timeline->group);
-        lanes.push_back({.timeline = timeline, .lags = lags != report.lags.end() ? lags->second : LagHistory()});
+        lanes.push_back({.timeline = timeline,
+                         .lags = lags != report.lags.end() ? lags->second : LagHistory(),
+                         .events = withWholeMessages(report.events.of(timeline->group), *timeline)});
     }
     return lanes;
 }
@@ -175,12 +177,11 @@ std::vector<HtmlLane> lanesOf(const HtmlReport& report, const std::vector<Shared
 // It has no finding, and no event but its start and moves of its coordinator.
 bool isQuiet(const HtmlReport& report, const HtmlLane& lane) {
     const auto isOwn = [&lane](const Finding& finding) { return finding.subject.group == lane.timeline->group; };
-    const auto isUneventful = [](const EventSentence& event) {
+    const auto isUneventful = [](const InvestigationEvent& event) {
         return event.isRoutine && (event.kind == EventKind::Start || event.isCoordinatorMove);
     };
     return lane.timeline->violations.empty() && std::ranges::none_of(lane.timeline->incidents, isFailedDeparture) &&
-           std::ranges::none_of(report.findings, isOwn) &&
-           std::ranges::all_of(groupEvents(*lane.timeline, lane.lags), isUneventful);
+           std::ranges::none_of(report.findings, isOwn) && std::ranges::all_of(lane.events, isUneventful);
 }
 
 // Removes them from `groups`, unless there is only one group.
@@ -206,7 +207,7 @@ std::string quietGroupsHtml(const HtmlReport& report, std::vector<SharedTimeline
 }
 
 std::string groupsHtml(const HtmlReport& report, std::vector<SharedTimeline> groups,
-                       std::span<const EventSentence> brokers) {
+                       std::span<const InvestigationEvent> brokers) {
     const std::size_t total = groups.size();
     groups.resize(std::min(total, kMaxHtmlGroups));
     const std::size_t maxRows = rebalancesPerGroup(groups);
@@ -225,9 +226,10 @@ std::string groupsHtml(const HtmlReport& report, std::vector<SharedTimeline> gro
     if (std::ranges::count_if(report.timelines, [](const SharedTimeline& one) { return one != nullptr; }) > 1) {
         html += overviewHtml(lanes, brokers, report.brokersKnown);
     }
-    for (const auto& [timeline, lags] : lanes) {
-        html += groupHeadHtml(*timeline, report) + eventsHtml(groupEvents(*timeline, lags, kMaxHtmlEvents)) +
-                rebalanceTableHtml(*timeline, maxRows, maxDetails);
+    for (const HtmlLane& lane : lanes) {
+        html += groupHeadHtml(*lane.timeline, report) +
+                eventsHtml(std::span(lane.events).first(std::min(lane.events.size(), kMaxHtmlEvents))) +
+                rebalanceTableHtml(*lane.timeline, maxRows, maxDetails);
     }
     return html;
 }
@@ -240,7 +242,7 @@ std::string htmlReport(const HtmlReport& report) {
     html += mutedParagraph("Brokerscope report. Times are in UTC.");
     std::vector<SharedTimeline> groups = groupsByRelevance(report);
     const std::vector<HtmlLane> lanes = lanesOf(report, groups);
-    const std::vector<EventSentence> brokers = overviewBrokerEvents(lanes, report.findings);
+    const ConcludedEvents& brokers = report.events.ofCluster;
     if (!lanes.empty()) {
         html += summaryHtml(lanes, brokers);
         html += quietGroupsHtml(report, groups);

@@ -1,9 +1,8 @@
 #pragma once
 
 #include "core/base/bytes.h"
-#include "core/groups/lag/group_lag.h"
 #include "core/groups/timeline/timeline_snapshot.h"
-#include "core/investigation/findings/finding.h"
+#include "core/investigation/events/investigation_event.h"
 
 #include <map>
 #include <string>
@@ -19,6 +18,7 @@ struct HtmlReport {
     std::map<std::string, ByteBuffer> pictures = {};  // PNG with times in UTC, by group
     std::map<std::string, LagHistory> lags = {};
     std::vector<LaneSpan> brokersKnown = {};  // when a missing broker would have been noticed
+    InvestigationEvents events = {};
 };
 
 // One self-contained page without scripts; every text of the report stays text, and times are in UTC. A finding is an

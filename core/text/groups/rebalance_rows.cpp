@@ -86,7 +86,7 @@ void addTimeRows(RebalanceRows& rows, const TimelineSnapshot& timeline, const Re
     }
     const UnreadCost cost = rebalanceCost(timeline, position);
     if (const std::string headline = pauseHeadline(timeline, cost); !headline.empty()) {
-        rows.push_back({"Not read", headline, partitionSecondsLabel(cost.partitionMs) + " partition-seconds"});
+        rows.push_back({"Not consumed", headline, "total pause " + pauseLabel(cost.partitionMs)});
     }
 }
 

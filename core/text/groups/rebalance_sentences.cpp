@@ -196,6 +196,21 @@ std::string connectSentence(const TimelineSnapshot& timeline, std::size_t positi
     return cause + '.';
 }
 
+// "web·7be0 timed out, 2 joined"
+std::string triggerSummary(const TimelineSnapshot& timeline, std::size_t position) {
+    std::vector<std::string> named;
+    for (const TriggerGroup& group : triggerGroups(rebalancesAt(timeline, position, position))) {
+        const std::string who =
+            group.members.size() == 1 ? shortMemberName(timeline.lanes, *group.members.begin()) : group.countText();
+        if (group.isOfMembers) {
+            named.push_back(who + ' ' + group.label());
+        } else {
+            named.push_back(group.reason == GroupReason::Unknown ? "unknown trigger" : group.label());
+        }
+    }
+    return fmt::format("{}", fmt::join(named, ", "));
+}
+
 }  // namespace
 
 std::string rebalanceSentence(const TimelineSnapshot& timeline, std::size_t position) {
@@ -225,23 +240,9 @@ std::string triggerSentence(const TimelineSnapshot& timeline, std::size_t first,
     return causeSentence(timeline.lanes, triggerGroups(rebalancesAt(timeline, first, last)));
 }
 
-std::string triggerSummary(const TimelineSnapshot& timeline, std::size_t first, std::size_t last) {
-    std::vector<std::string> named;
-    for (const TriggerGroup& group : triggerGroups(rebalancesAt(timeline, first, last))) {
-        const std::string who =
-            group.members.size() == 1 ? shortMemberName(timeline.lanes, *group.members.begin()) : group.countText();
-        if (group.isOfMembers) {
-            named.push_back(who + ' ' + group.label());
-        } else {
-            named.push_back(group.reason == GroupReason::Unknown ? "unknown trigger" : group.label());
-        }
-    }
-    return fmt::format("{}", fmt::join(named, ", "));
-}
-
 std::string rebalanceSummary(const TimelineSnapshot& timeline, std::size_t position) {
     const Rebalance& rebalance = timeline.rebalances[position];
-    std::string text = triggerSummary(timeline, position, position);
+    std::string text = triggerSummary(timeline, position);
     if (const auto delay = connectDelayAfter(timeline, position)) {
         return fmt::format("{}; {} without a worker", text, delay->work.total());
     }

@@ -13,8 +13,6 @@ std::string rebalanceSentence(const TimelineSnapshot& timeline, std::size_t posi
 // Of the rebalances at the positions `first` to `last`, without a full stop: "web·7be0 timed out (inferred) and 2
 // members joined".
 std::string triggerSentence(const TimelineSnapshot& timeline, std::size_t first, std::size_t last);
-// The same for a table: "web·7be0 timed out, 2 joined".
-std::string triggerSummary(const TimelineSnapshot& timeline, std::size_t first, std::size_t last);
 // "2 left; 95 moved"
 std::string rebalanceSummary(const TimelineSnapshot& timeline, std::size_t position);
 

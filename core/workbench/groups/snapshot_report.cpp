@@ -7,7 +7,8 @@ HtmlReport htmlReportOf(const InvestigationSnapshot& snapshot, const std::string
                       .findings = snapshot.findings != nullptr ? *snapshot.findings : std::vector<Finding>(),
                       .timelines = snapshot.timelinesByName(),
                       .notices = snapshot.problems(),
-                      .brokersKnown = snapshot.brokersKnown};
+                      .brokersKnown = snapshot.brokersKnown,
+                      .events = *snapshot.events};
     for (const SharedTimeline& timeline : snapshot.timelines) {
         report.lags[timeline->group] = snapshot.lagOf(timeline->group);
     }

@@ -2,6 +2,7 @@
 
 #include "core/exchange/brokers/cluster_snapshot.h"
 #include "core/exchange/local_clock.h"
+#include "core/investigation/events/cluster_events.h"
 #include "core/investigation/investigation_snapshot.h"
 #include "ui/forms/severity_kind.h"
 #include "ui/models/base/value_format.h"
@@ -31,7 +32,7 @@ public:
         });
         addUnknownTopics(cluster);
         const std::int64_t nowMs = localTimeMs();
-        addPresentGroups(groups, nowMs);
+        addEvents(groups, nowMs);
         addFindings(groups, nowMs);
         addUnknownGroups(groups);
         if (std::ranges::all_of(m_items, [](const AttentionItem& item) { return item.kind == StatusKind::Neutral; })) {
@@ -100,41 +101,59 @@ private:
         }
     }
 
-    // What the list of groups has under Now, and no finding states.
-    void addPresentGroups(const InvestigationSnapshot& groups, std::int64_t nowMs) {
+    // What the list of groups has under Now and Earlier. The groups that an outage stopped are in its line.
+    void addEvents(const InvestigationSnapshot& groups, std::int64_t nowMs) {
+        for (const InvestigationEvent& event : groups.events->ofCluster) {
+            if (event.needsAttention && event.toMs >= nowMs - kRecentFindingMs) {
+                AttentionItem item = itemOfEvent(event, QString::fromStdString(subjectText(*event.findings.front())));
+                if (event.toMs != kStillGoing) {
+                    item.kind = StatusKind::Neutral;
+                    item.text = earlierSummary(item.text, nowMs - event.toMs);
+                }
+                if (m_lines.emplace(item.subject.toStdString(), m_items.size()).second) {
+                    m_items.push_back(std::move(item));
+                }
+            }
+        }
         for (const GroupHealth& health : assessGroups(groups, nowMs)) {
-            if (!isLagProblem(health.verdict) && (!health.silentMembers.empty() || health.rebalancingMs >= 0)) {
-                m_lines.emplace(health.listing.group, m_items.size());
-                m_items.push_back({StatusKind::Warning, QString::fromStdString(health.listing.group),
-                                   healthSummary(health), Link::Group});
+            if (health.event && !health.event->group.empty()) {
+                AttentionItem& item =
+                    m_items.emplace_back(itemOfEvent(*health.event, QString::fromStdString(health.listing.group)));
+                item.kind = healthKind(health);
+                item.text = healthSummary(health);
+                item.link = Link::Group;
             }
         }
     }
 
-    // One line for each subject: its present problems, or else the latest earlier one.
+    static AttentionItem itemOfEvent(const InvestigationEvent& event, const QString& subject) {
+        AttentionItem item{kindOf(event.severity), subject, QString::fromStdString(event.title()), Link::Findings};
+        item.details = QString::fromStdString(event.message);
+        if (item.details.isEmpty() && !event.findings.empty()) {
+            item.details = QString::fromStdString(event.findings.front()->message);
+        }
+        item.timeMs = event.fromMs;
+        return item;
+    }
+
+    // Those of no event have one line for each subject: its present problems, or else the latest earlier one.
     void addFindings(const InvestigationSnapshot& groups, std::int64_t nowMs) {
         if (groups.findings == nullptr) {
             return;
         }
         std::vector<const Finding*> causes;
         for (const Finding& finding : *groups.findings) {
-            const bool isOfClient = finding.subject.clientId && !finding.subject.group;
-            if (finding.severity != Severity::Note && finding.effectOf.empty() && !isOfClient &&
+            const bool isElsewhere = finding.subject.clientId || finding.subject.group || isClusterFinding(finding);
+            if (finding.severity != Severity::Note && finding.effectOf.empty() && !isElsewhere &&
                 ageOfFinding(finding, nowMs) <= kRecentFindingMs) {
                 causes.push_back(&finding);
             }
         }
-        std::ranges::stable_sort(causes, {}, [nowMs](const Finding* one) {
-            return std::pair(ageOfFinding(*one, nowMs), one->blockingRecords.empty());
-        });
+        std::ranges::stable_sort(causes, {}, [nowMs](const Finding* one) { return ageOfFinding(*one, nowMs); });
         for (const Finding* finding : causes) {
-            const auto& group = finding->subject.group;
-            const auto [line, isNew] = m_lines.try_emplace(group.value_or(subjectText(*finding)), m_items.size());
+            const auto [line, isNew] = m_lines.try_emplace(subjectText(*finding), m_items.size());
             if (isNew) {
-                m_items.push_back({StatusKind::Neutral,
-                                   QString::fromStdString(line->first),
-                                   {},
-                                   group ? Link::Group : Link::Findings});
+                m_items.push_back({StatusKind::Neutral, QString::fromStdString(line->first), {}, Link::Findings});
             }
             AttentionItem& item = m_items[line->second];
             const std::optional<std::int64_t> ageMs = ageOfFinding(*finding, nowMs);
@@ -149,13 +168,7 @@ private:
     }
 
     static void addToLine(const Finding& finding, AttentionItem& item) {
-        QString title = QString::fromStdString(finding.title);
-        if (finding.blockingRecords.size() == 1) {
-            const TopicRecordPlace& record = finding.blockingRecords.front();
-            title = tr("%1 at %2-%3 @ %4")
-                        .arg(title, QString::fromStdString(record.topic), QString::number(record.partition),
-                             QString::number(record.offset));
-        }
+        const QString title = QString::fromStdString(finding.title);
         if (!item.text.contains(title)) {
             item.text += item.text.isEmpty() ? title : QStringLiteral(" · ") + title;
         }

@@ -20,7 +20,6 @@
 namespace brokerscope {
 namespace {
 
-constexpr std::size_t kMaxEventsPerGroup = EventTable::kMaxEvents;
 constexpr int kLanesShare = 430;
 constexpr int kEventsShare = 200;
 
@@ -41,8 +40,7 @@ AllGroupsPanel::AllGroupsPanel(const GroupsSourceBar& source, QWidget* parent)
     : QWidget(parent)
     , m_bar(new TimelineBar(source, TimelineBar::Scope::AllGroups, this))
     , m_view(new OverviewView(this))
-    , m_events(new EventTable(EventTable::Scope::AllGroups, this))
-    , m_cache({.max = kMaxEventsPerGroup, .omitsRoutine = true}) {
+    , m_events(new EventTable(EventTable::Scope::AllGroups, this)) {
     auto* rows = new QSplitter(Qt::Vertical, this);
     rows->addWidget(m_view);
     rows->addWidget(new TitledPanel(tr("Events"), m_events, this));
@@ -76,7 +74,7 @@ AllGroupsPanel::AllGroupsPanel(const GroupsSourceBar& source, QWidget* parent)
 
 QString AllGroupsPanel::summary() const {
     const EventTextOptions options = textOptionsIn(QTimeZone::systemTimeZone());
-    EventSummary summary = eventSummary(tr("All groups").toStdString(), m_events->events(), true, options);
+    EventSummary summary = eventSummary(tr("All groups").toStdString(), m_events->eventsWithMessages(), true, options);
     if (const QString omission = m_events->omission().text(); !omission.isEmpty()) {
         summary.notes.push_back(omission.toStdString());
     }
@@ -84,7 +82,6 @@ QString AllGroupsPanel::summary() const {
 }
 
 void AllGroupsPanel::clear() {
-    m_cache.clear();
     m_hasScale = false;
     m_view->setContent({}, 0, true);
     m_events->clear();
@@ -94,13 +91,13 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
     const InvestigationSnapshot& snapshot = feed.snapshot();
     const std::vector<SharedTimeline> timelines = snapshot.timelinesByName();
     const bool isLive = feed.isLive() || snapshot.files.isFollowing;
-    OverviewView::Content content{.brokerEvents = brokerEvents(feed.findings(), timelines),
+    OverviewView::Content content{.brokerEvents = asOutages(snapshot.events->ofCluster),
                                   .brokersKnown = snapshot.brokersKnown,
                                   .beginMs = feed.nowMs(),
                                   .isLive = isLive,
                                   .isPaused = feed.isPaused(),
                                   .history = snapshot.cluster.history};
-    std::vector<EventSentence> events;
+    ConcludedEvents events = snapshot.events->ofCluster;
     int problems = 0;
     for (GroupHealth& health : groups) {
         problems += health.hasProblem() ? 1 : 0;
@@ -113,15 +110,11 @@ void AllGroupsPanel::showGroups(const InvestigationFeed& feed, std::vector<Group
             lane.timeline = *timeline;
             lane.lag = snapshot.latestLag(lane.health.listing.group);
             content.beginMs = std::min(content.beginMs, lane.timeline->firstMs);
-            std::ranges::move(
-                m_cache.eventsOf(lane.timeline, snapshot.lagOf(lane.timeline->group), isLive, m_view->period().toMs),
-                std::back_inserter(events));
         }
+        std::ranges::copy_if(snapshot.events->of(lane.health.listing.group), std::back_inserter(events),
+                             std::not_fn(&InvestigationEvent::isRoutine));
         content.lanes.push_back(std::move(lane));
     }
-    addCoordinatorMoves(content.brokerEvents, events);
-    std::erase_if(events, std::mem_fn(&EventSentence::isRoutine));
-    std::ranges::copy(content.brokerEvents, std::back_inserter(events));
     sortLanes(content.lanes);
     QStringList chips;
     if (content.lanes.empty()) {

@@ -1,7 +1,5 @@
 #pragma once
 
-#include "ui/pages/groups/models/event_cache.h"
-
 #include <QWidget>
 
 #include <set>
@@ -44,7 +42,6 @@ private:
     TimelineBar* m_bar;
     OverviewView* m_view;
     EventTable* m_events;
-    EventCache m_cache;
     std::set<std::string> m_starred;
     bool m_hasScale = false;  // it was fitted to this source
 };

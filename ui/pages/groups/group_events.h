@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/pages/groups/models/event_cache.h"
+#include "core/investigation/events/investigation_event.h"
 
 #include <QObject>
 
@@ -21,26 +21,34 @@ public:
     GroupEvents(GroupPanel& panel, QObject* parent);
 
     // Adds the stored events of a group to its live ones; empty: none are stored.
-    using StoredEventSource = std::function<std::vector<EventSentence>(const std::string&, std::vector<EventSentence>)>;
+    using StoredEventSource =
+        std::function<std::vector<InvestigationEvent>(const std::string&, std::vector<InvestigationEvent>)>;
     void setStoredEvents(StoredEventSource source) { m_withStored = std::move(source); }
 
     void clear();  // for another group
     // `timeline` is not null. The last of `lags` is its latest reading, or a gap.
-    void refresh(const SharedTimeline& timeline, LagHistory lags, bool isLive);
-    void showStored(const std::string& group);  // of a group without a timeline
-    void select(const EventSentence& event);
+    void refresh(const SharedTimeline& timeline, LagHistory lags, const InvestigationEvents& all);
+    void showWithoutTimeline(const std::string& group, const InvestigationEvents& all);
+    void select(const InvestigationEvent& event);
     void selectStartingAt(std::int64_t fromMs);  // nothing happens if no event starts then
 
-    std::optional<EventSentence> selectedEvent() const;  // nothing while one of its rebalances is selected
+    std::optional<InvestigationEvent> selectedEvent() const;  // nothing while one of its rebalances is selected
+    // That one, or else the one with a finding at the selected moment.
+    std::optional<InvestigationEvent> describedEvent() const;
+    // What the details show while nothing is selected: the worst problem that lasts, or else the newest event.
+    std::optional<InvestigationEvent> presentEvent() const;
     // The figures of the period that is selected on the ruler; see rangeDetails().
-    std::optional<EventSentence> selectedRange();
+    std::optional<InvestigationEvent> selectedRange();
     // Markdown, of the selected event or range, or else of the period in view. Empty: there is no timeline.
     QString summary() const;
+    QString summaryOfDetails() const;  // the same, but of the event that the details show without a selection
 
 Q_SIGNALS:
     void selectionChanged();
 
 private:
+    ConcludedEvents eventsOf(const std::string& group, const InvestigationEvents& all) const;
+    QString summaryOf(const InvestigationEvent* event) const;  // null: of the period in view
     void showSelectedRow();
     void followTimeline();
     void followRange();
@@ -50,7 +58,6 @@ private:
     GroupPanel& m_panel;
     TimelineView& m_view;
     EventTable& m_table;
-    EventCache m_cache;
     StoredEventSource m_withStored;
     SharedTimeline m_timeline;
     LagHistory m_lags;

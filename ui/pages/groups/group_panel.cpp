@@ -4,7 +4,6 @@
 #include "core/text/groups/group_situation.h"
 #include "ui/charts/line_chart.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_bar.h"
@@ -96,10 +95,6 @@ void GroupPanel::connectParts() {
         }
         m_view->selectRow({LaneKind::Partition, partition});
     });
-}
-
-GroupFindingsList& GroupPanel::findings() const {
-    return m_tables->details().findings();
 }
 
 void GroupPanel::showSituation(const TimelineSnapshot* timeline) {

@@ -8,7 +8,6 @@ class QSplitter;
 namespace brokerscope {
 
 class EmptyPage;
-class GroupFindingsList;
 class GroupTables;
 class GroupsSourceBar;
 class LineChart;
@@ -33,7 +32,6 @@ public:
     // What groupSituation() says of it. Null: nothing.
     void showSituation(const TimelineSnapshot* timeline);
     QLabel& situation() const { return *m_situation; }
-    GroupFindingsList& findings() const;
     TimelineView& view() const { return *m_view; }
     EmptyPage& noData() const { return *m_noData; }  // in place of the timeline
     LineChart& lag() const { return *m_lag; }        // hidden where no lag is known

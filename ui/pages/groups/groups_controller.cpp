@@ -5,7 +5,6 @@
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/details/evidence_finder.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/group_now.h"
 #include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/details/sequence_view.h"
@@ -17,6 +16,7 @@
 #include "ui/pages/groups/reset_dialog.h"
 #include "ui/pages/groups/stars/group_notifier.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
+#include "ui/parts/finding_links.h"
 #include "ui/parts/findings_panel.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/workspace/object_menu.h"
@@ -131,10 +131,8 @@ void GroupsController::addLinks() {
         });
     }
     addGroupMenu(m_page->details().events().table(), [this] { return selection(); });
-    const auto finding = [this] { return findingLocation(m_page->findings().selected(), m_page->timeline().shown()); };
-    addObjectMenu(m_page->findings(), context(), finding);
-    connect(&m_page->findings().links(), &FindingLinks::clicked, this, [this](FindingLinks::Link link) {
-        Finding selected = m_page->findings().selected();
+    connect(&m_page->details().links(), &FindingLinks::clicked, this, [this](FindingLinks::Link link) {
+        Finding selected = m_page->details().finding();
         if (const TopicRecordPlace* shown = m_page->details().record();
             shown != nullptr && std::ranges::count(selected.blockingRecords, *shown) > 0) {
             selected.blockingRecords = {*shown};
@@ -243,13 +241,13 @@ void GroupsController::addRecordLinks() {
             finder->preview(record);
         } else {
             details->setPreview({.place = record,
-                                 .problem = m_page->findings().selected().lines.empty()
+                                 .problem = m_page->details().finding().lines.empty()
                                                 ? tr("Topics shows it if these files contain it.")
                                                 : tr("Topics reads it from the connected cluster.")});
         }
     });
     connect(details, &GroupDetails::recordWanted, this, [this](const TopicRecordPlace& record) {
-        go(recordLocation(record, m_link->file() != nullptr && !m_page->findings().selected().lines.empty()));
+        go(recordLocation(record, m_link->file() != nullptr && !m_page->details().finding().lines.empty()));
     });
     connect(details, &GroupDetails::offsetHistoryWanted, this, [this](const TopicRecordPlace& record) {
         go(offsetHistoryOf({.object = {.group = m_page->group(),
@@ -294,7 +292,7 @@ Location GroupsController::location() const {
         here.view = rangeOf(view);
         here.view[u"rebalance"] = static_cast<qint64>(view.selection().rebalance);
         here.view[u"table"] = static_cast<int>(m_page->tables().table());
-        if (const std::optional<EventSentence> event = m_page->groupEvents().selectedEvent()) {
+        if (const std::optional<InvestigationEvent> event = m_page->groupEvents().selectedEvent()) {
             here.view[u"event"] = static_cast<qint64>(event->fromMs);
         }
     }

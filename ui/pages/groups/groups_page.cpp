@@ -5,7 +5,6 @@
 #include "ui/charts/line_chart.h"
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/sequence_view.h"
 #include "ui/pages/groups/events_period.h"
 #include "ui/pages/groups/group_facts.h"
@@ -14,6 +13,7 @@
 #include "ui/pages/groups/log_findings_view.h"
 #include "ui/pages/groups/models/group_list_model.h"
 #include "ui/pages/groups/models/group_timelines.h"
+#include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/overview/overview_view.h"
 #include "ui/pages/groups/source_texts.h"
 #include "ui/pages/groups/timeline_export.h"
@@ -61,10 +61,6 @@ std::chrono::milliseconds frameInterval(const TimelineView& view) {
     }
     const RebalanceList& rebalances = view.shown()->rebalances;
     return !rebalances.empty() && rebalances.back().span.toMs == kStillGoing ? kRebalancing : kWithoutSnapshots;
-}
-
-std::vector<EventSentence> brokerEventsOf(const InvestigationSnapshot& snapshot) {
-    return snapshot.findings != nullptr ? brokerEvents(*snapshot.findings, {}) : std::vector<EventSentence>();
 }
 
 }  // namespace
@@ -146,7 +142,6 @@ void GroupsPage::setUpTimeline() {
     connect(&bar(), &TimelineBar::summaryCopyWanted, this, &GroupsPage::copySummary);
     connect(&m_allGroups->bar(), &TimelineBar::summaryCopyWanted, this, &GroupsPage::copySummary);
     connect(&timeline(), &TimelineView::selectionChanged, this, [this] {
-        findings().follow(timeline().selection());
         refreshAll();
         m_evidence->follow();
     });
@@ -157,27 +152,25 @@ void GroupsPage::setUpTimeline() {
 }
 
 void GroupsPage::setUpTables() {
-    connect(&findings(), &GroupFindingsList::findingSelected, this, &GroupsPage::showFinding);
     connect(m_picker, &GroupPicker::groupActivated, this, [this] {
         if (showsAllGroups()) {
             m_allGroups->view().setFocus();
             return;
         }
-        if (findings().count() == 0) {
+        const std::optional<InvestigationEvent> present = m_events->presentEvent();
+        if (!present || !present->needsAttention) {
             timeline().setFocus();
             return;
         }
-        tables().setTable(GroupTables::Table::Findings);
-        findings().setFocus();
-        findings().setCurrentRow(0, QItemSelectionModel::ClearAndSelect);
+        tables().setTable(GroupTables::Table::Details);
+        m_events->select(*present);
+        details().events().table().setFocus();
     });
     connect(&details(), &GroupDetails::evidenceWanted, this,
             [this](const auto& evidence) { m_evidence->request(evidence); });
-    connect(&details(), &GroupDetails::summaryWanted, this, &GroupsPage::copySummary);
-    connect(m_events, &GroupEvents::selectionChanged, this, [this] {
-        findings().follow({});
-        refreshAll();
-    });
+    connect(&details(), &GroupDetails::summaryWanted, this,
+            [this] { QGuiApplication::clipboard()->setText(m_events->summaryOfDetails()); });
+    connect(m_events, &GroupEvents::selectionChanged, this, &GroupsPage::refreshAll);
     connect(&tables(), &GroupTables::tableChanged, m_evidence, &GroupEvidence::follow);
     connect(&tables(), &GroupTables::pathHovered, this, &GroupsPage::pathHovered);
     connect(m_timelines, &GroupTimelines::changed, this, &GroupsPage::takeChanges);
@@ -192,23 +185,12 @@ void GroupsPage::setUpTables() {
     });
 }
 
-void GroupsPage::showFinding(const Finding& finding) {
-    details().events().clearSelection();
-    if (m_now != nullptr) {
-        QSignalBlocker blocker(&timeline());
-        timeline().selectMoment(finding.timeMs, findMember(current()->lanes, finding.memberId));
-        const auto record =
-            finding.blockingRecords.empty() ? TopicRecordPlace() : m_now->worstOf(finding.blockingRecords);
-        if (const auto lane = m_now->laneOf(record.topic, record.partition); lane && record.offset >= 0) {
-            timeline().selectRebalance(0);
-            timeline().selectRow({LaneKind::Partition, *lane});
-        }
-        blocker.unblock();
-        bar().setFollowing(timeline().scale().isFollowing());
-        Q_EMIT timeline().rangeChanged();
+void GroupsPage::showOutages() {
+    ConcludedEvents outages;
+    if (m_feed) {
+        outages = asOutages(m_feed->snapshot().events->reaching(m_selection.group()));
     }
-    refreshAll();
-    m_evidence->follow();
+    timeline().setBrokerEvents(std::move(outages));
 }
 
 void GroupsPage::copySummary() const {
@@ -273,9 +255,8 @@ void GroupsPage::showSnapshot(const InvestigationSnapshot& before) {
         m_selection.makeProvisional(nowMs());
         takeListings(now.groupsWithLag());
     }
-    if (now.findings != before.findings || now.groups != before.groups) {
-        findings().setFindings(now.findingsOf(m_selection.group()));
-        timeline().setBrokerEvents(brokerEventsOf(now));
+    if (now.events != before.events || now.findings != before.findings || now.groups != before.groups) {
+        showOutages();
         updateShown();
         refreshAll();
     }
@@ -380,8 +361,7 @@ void GroupsPage::showGroup() {
     }
     m_panels->setCurrentWidget(showsAllGroups() ? static_cast<QWidget*>(m_allGroups) : m_panel);
     joinLag();
-    findings().setFindings({});
-    timeline().setBrokerEvents(m_feed ? brokerEventsOf(m_feed->snapshot()) : std::vector<EventSentence>());
+    showOutages();
     timeline().setTimeline(current(), isLive, m_now);
     timeline().refresh(current(), nowMs(), m_now);
     timeline().setChosenRange(m_range);
@@ -393,7 +373,6 @@ void GroupsPage::showGroup() {
     if (!history.empty()) {
         tables().takeLag(history.back());
     }
-    findings().setFindings(m_feed ? m_feed->snapshot().findingsOf(m_selection.group()) : std::vector<Finding>());
     bar().setLive(isLive);
     m_problem.clear();
     refreshAll();
@@ -410,7 +389,6 @@ void GroupsPage::joinLag() {
                                                  m_feed->isPaused());
     }
     lag().setTrend(m_now != nullptr ? m_now->trend() : QString());
-    findings().setTimeline(current());
 }
 
 std::int64_t GroupsPage::nowMs() const {
@@ -492,18 +470,22 @@ void GroupsPage::refreshAll() {
 void GroupsPage::refreshStory() {
     if (const SharedTimeline known =
             m_now != nullptr && m_feed ? m_timelines->timeline(m_selection.group()) : nullptr) {
-        m_events->refresh(known, m_feed->snapshot().lagOf(m_selection.group()), m_feed->isLive());
+        m_events->refresh(known, m_feed->snapshot().lagOf(m_selection.group()), *m_feed->snapshot().events);
+    } else if (m_feed) {
+        m_events->showWithoutTimeline(m_selection.group(), *m_feed->snapshot().events);
     } else {
-        m_events->showStored(m_selection.group());
+        m_events->showWithoutTimeline(m_selection.group(), {});
     }
     GroupDetails::Subject subject{.group = m_now,
                                   .selection = timeline().selection(),
-                                  .findings = findings().findings(),
-                                  .selectedEvent = m_events->selectedEvent(),
+                                  .presentEvent = m_events->presentEvent(),
+                                  .selectedEvent = m_events->describedEvent(),
                                   .selectedRange = m_events->selectedRange(),
                                   .nowMs = nowMs()};
-    if (!findings().selectedItems().isEmpty()) {
-        subject.selectedFinding = findings().selected();
+    if (subject.selection.row) {
+        std::ranges::copy_if(
+            details().events().allEvents(), std::back_inserter(subject.recentEvents),
+            [](const InvestigationEvent& event) { return event.runStartsMs.empty() || event.toMs == kStillGoing; });
     }
     details().setSubject(std::move(subject));
 }

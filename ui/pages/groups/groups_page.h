@@ -57,7 +57,6 @@ public:
     InvestigationFeed* feed() const { return m_feed; }
     LineChart& lag() const { return m_panel->lag(); }
     TimelineView& timeline() const { return m_panel->view(); }
-    GroupFindingsList& findings() const { return m_panel->findings(); }
     LogFindingsView& logFindings() const { return *m_logFindings; }
     GroupDetails& details() const { return tables().details(); }
     GroupTables& tables() const { return m_panel->tables(); }
@@ -101,7 +100,7 @@ private:
     void showList(std::vector<GroupHealth> groups);
     void refreshAllGroups();  // from the list as it is
     void joinLag();
-    void showFinding(const Finding& finding);
+    void showOutages();
     SharedTimeline current() const { return m_now != nullptr ? m_now->timeline() : nullptr; }
     std::int64_t nowMs() const;
 

@@ -30,7 +30,7 @@ StarsLink::StarsLink(PageContext& context, GroupsPage& page, GroupsLink& link)
     });
     connect(&page.picker(), &GroupPicker::starClicked, this, &StarsLink::toggle);
     connect(&page.bar(), &TimelineBar::starClicked, this, [this] { toggle(m_page.group()); });
-    page.groupEvents().setStoredEvents([this](const std::string& group, std::vector<EventSentence> live) {
+    page.groupEvents().setStoredEvents([this](const std::string& group, std::vector<InvestigationEvent> live) {
         return m_link.sourceId() == SourceId::Live ? m_stars.eventsOf(group, std::move(live)) : std::move(live);
     });
     m_recording.callOnTimeout(this, &StarsLink::recordEvents);

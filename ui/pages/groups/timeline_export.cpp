@@ -11,7 +11,6 @@
 #include "ui/charts/line_chart.h"
 #include "ui/models/base/byte_arrays.h"
 #include "ui/pages/groups/all_groups_panel.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/overview/event_table.h"
@@ -91,7 +90,6 @@ QByteArray pngOf(const GroupsPage& page, const TimelineSnapshot& timeline, const
     view.setLegendVisible(true);
     view.setBrokerEvents(shown.brokerEvents());
     view.setColourByOwner(shown.folded() == nullptr);
-    view.setRowPerMember(shown.hasRowPerMember());
     view.setTimeline(shown.shown(), false, shown.statuses());
     view.refresh(shown.shown(), timeline.lastMs, shown.statuses());
     view.setEvents(shown.events());
@@ -144,6 +142,8 @@ QByteArray htmlPageOf(const GroupsPage& page, const InvestigationFeed& feed, con
                       .findings = feed.snapshot().findingsOf(timeline.group),
                       .timelines = {std::make_shared<const TimelineSnapshot>(timeline)}};
     report.lags[timeline.group] = feed.snapshot().lagOf(timeline.group);
+    report.events = {.ofGroups = feed.snapshot().events->ofGroups,
+                     .ofCluster = feed.snapshot().events->reaching(timeline.group)};
     report.notices = feed.snapshot().problems();
     const QByteArray png = pngOf(page, timeline, QTimeZone::utc());
     report.pictures[timeline.group].assign(png.begin(), png.end());
@@ -176,7 +176,7 @@ QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page) {
     if (feed.isLive()) {
         timeline.lastMs = std::max(timeline.lastMs, feed.nowMs());
     }
-    const LagHistory lag = feed.snapshot().lagOf(timeline.group);
+    const ConcludedEvents events = feed.snapshot().events->concerning(timeline.group);
     switch (kind) {
         case TimelineBar::Export::Png:
             return pngOf(page, timeline, QTimeZone::systemTimeZone());
@@ -189,9 +189,10 @@ QByteArray contentOf(TimelineBar::Export kind, const GroupsPage& page) {
             return svgOf(page.timeline(), timeline);
 #endif
         case TimelineBar::Export::Json:
-            return QByteArray::fromStdString(timelineJson(timeline, lag) + '\n');
+            return QByteArray::fromStdString(timelineJson(timeline, events) + '\n');
         case TimelineBar::Export::Report:
-            return QByteArray::fromStdString(timelineReport(timeline, lag, textOptionsIn(QTimeZone::systemTimeZone())));
+            return QByteArray::fromStdString(
+                timelineReport(timeline, events, textOptionsIn(QTimeZone::systemTimeZone())));
     }
     return {};
 }

@@ -233,7 +233,7 @@ QString unreadTip(const TimelineView& view, const TimelineHit& hit) {
     const UnreadTrack& track = view.unread();
     const std::int64_t toMs = hit.timeMs + static_cast<std::int64_t>(view.scale().msPerPixel());
     const UnreadTrack::Level level = track.peak(hit.timeMs, toMs);
-    QStringList lines{QCoreApplication::translate("TimelineTips", "Not read at %1: %2 of %3")
+    QStringList lines{QCoreApplication::translate("TimelineTips", "Not consumed at %1: %2 of %3")
                           .arg(clockText(hit.timeMs, QTimeZone::systemTimeZone()), grouped(level.partitions),
                                grouped(track.maximum()))};
     if (level.harmful > 0) {
@@ -250,7 +250,7 @@ QString pauseTip(const UnreadPeriod* period, std::int64_t nowMs) {
     if (period == nullptr || period->fromMs >= period->toMs) {
         return {};
     }
-    return QCoreApplication::translate("TimelineTips", "not read for %1, from %2")
+    return QCoreApplication::translate("TimelineTips", "not consumed for %1, from %2")
         .arg(spanText(std::min(period->toMs, nowMs) - period->fromMs),
              clockText(period->fromMs, QTimeZone::systemTimeZone()));
 }

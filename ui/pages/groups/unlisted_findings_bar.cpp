@@ -1,5 +1,5 @@
 #include "ui/pages/groups/unlisted_findings_bar.h"
-#include "core/text/groups/event_sentences.h"
+#include "core/investigation/events/cluster_events.h"
 #include "ui/forms/severity_kind.h"
 
 #include <QPushButton>
@@ -12,8 +12,7 @@ void UnlistedFindingsBar::setSnapshot(const InvestigationSnapshot& snapshot) {
     const auto isUnlisted = [&groups = snapshot.groups](const Finding& finding) {
         const std::optional<std::string>& group = finding.subject.group;
         if (!group) {
-            const bool isInBrokersLane =
-                groups != nullptr && !groups->empty() && !brokerEvents({&finding, 1}, {}).empty();
+            const bool isInBrokersLane = groups != nullptr && !groups->empty() && isClusterFinding(finding);
             return finding.affectedGroups.empty() && !isInBrokersLane &&
                    !(finding.subject.broker && finding.severity == Severity::Note);
         }

@@ -1,4 +1,5 @@
 #include "core/groups/lag/lag_episodes.h"
+#include "core/investigation/event_analysis.h"
 #include "core/investigation/group_assessment.h"
 #include "core/investigation/lag_histories.h"
 
@@ -35,6 +36,7 @@ protected:
             addLag(m_lags, lag);
             m_snapshot.lags = std::make_shared<const std::map<std::string, LagHistory>>(m_lags);
         }
+        EventAnalysis().concludeAll(m_snapshot);
         return assessGroups(m_snapshot, m_nowMs).front();
     }
 

@@ -35,7 +35,7 @@ TEST(StoredHour, FitsASmallScreenWithDistinctRows) {
     EXPECT_EQ(view.rows().partitions().size(), 96U);
 
     using enum GroupTables::Table;
-    for (const auto table : {Details, Findings, Members, Owners}) {
+    for (const auto table : {Details, Sequence, Members, Owners}) {
         page.tables().setTable(table);
         const auto problems = [&window] { return (cutTexts(window) + lookalikeRows(window)).join(u'\n'); };
         EXPECT_TRUE(QTest::qWaitFor([&] { return problems().isEmpty(); })) << problems().toStdString();

@@ -2,7 +2,6 @@
 #include "ui/pages/cluster/cluster_page.h"
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_link.h"
 #include "ui/pages/groups/groups_page.h"
@@ -11,6 +10,7 @@
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
+#include "ui/parts/finding_links.h"
 #include "ui/parts/log_excerpt_view.h"
 #include "ui/shell/file_launcher.h"
 #include "ui/shell/help_window.h"
@@ -127,14 +127,13 @@ TEST_F(WindowFrame, LogsShowWhoStoppedPollingAndLeadToTheLine) {
     FileLauncher& launcher = *m_window.findChild<FileLauncher*>();
     m_window.openFiles(
         {launcher.extract(QStringLiteral("broker.log")), launcher.extract(QStringLiteral("consumer.log"))});
-    const auto& findings = *m_window.groups().findChild<GroupFindingsList*>();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return findings.count() > 0 && !m_window.groupsLink().file()->isReading(); },
-                                kFrameWaitMs));
+    ASSERT_TRUE(QTest::qWaitFor(
+        [&] {
+            return !m_window.groups().details().finding().code.empty() && !m_window.groupsLink().file()->isReading();
+        },
+        kFrameWaitMs));
     EXPECT_EQ(m_window.page(), Page::Groups);
-    EXPECT_TRUE(findings.item(0)
-                    ->text()
-                    .section(QStringLiteral(" · "), 1)
-                    .startsWith(u"Poll timeout: label-printer stopped polling, leaving 2 partitions"));
+    EXPECT_TRUE(m_window.groups().details().plainText().contains(u"label-printer stopped polling"));
     EXPECT_TRUE(m_window.groups().details().plainText().contains(u"raise max.poll.interval.ms"));
 
     auto& why = *m_window.groups().findChild<GroupDetails*>();

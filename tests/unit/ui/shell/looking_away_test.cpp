@@ -41,7 +41,7 @@ protected:
         window.groupsLink().setCluster(QStringLiteral("kafka:9092"), "cluster");
         GroupEvents& events = window.groups().groupEvents();
         ASSERT_TRUE(QTest::qWaitFor([&] {
-            events.showStored("billing");
+            events.showWithoutTimeline("billing", {});
             return !window.groups().details().events().events().empty();
         }));
     }

@@ -7,12 +7,14 @@
 #include "ui/inspector/field_tree.h"
 #include "ui/inspector/inspector.h"
 #include "ui/models/base/roles.h"
-#include "ui/pages/groups/details/group_findings_list.h"
+#include "ui/pages/groups/details/group_details.h"
 #include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
+#include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/traffic/models/traffic_model.h"
 #include "ui/pages/traffic/traffic_page.h"
 #include "ui/pages/traffic/traffic_sources.h"
+#include "ui/parts/finding_links.h"
 #include "ui/parts/findings_panel.h"
 #include "ui/widgets/title_bar.h"
 
@@ -158,19 +160,22 @@ protected:
     }
 
     void checkLinksOfGroup() {
-        GroupFindingsList& list = m_groups.findings();
-        for (int row = 0; row < list.count(); ++row) {
-            list.setCurrentRow(row);
-            const Finding finding = list.selected();
+        const ConcludedEvents events = m_groups.details().events().allEvents();
+        for (const InvestigationEvent& event : events) {
+            if (event.findings.empty()) {
+                continue;
+            }
+            m_groups.groupEvents().select(event);
+            const Finding finding = m_groups.details().finding();
             const Citation& cited = *mainCitation(finding);
             SCOPED_TRACE(finding.code);
             Inspector& inspector = m_groups.tables().inspector();
             m_groups.evidence().show({}, nullptr);
-            Q_EMIT list.links().clicked(FindingLinks::Link::Evidence);
+            Q_EMIT m_groups.details().links().clicked(FindingLinks::Link::Evidence);
             expectSelectedField(inspector, cited);
             EXPECT_THAT(inspector.titleBar().heading().toStdString(),
                         ::testing::EndsWith("exchange " + std::to_string(exchangeNumber(cited.place.exchange))));
-            Q_EMIT list.links().clicked(FindingLinks::Link::Traffic);
+            Q_EMIT m_groups.details().links().clicked(FindingLinks::Link::Traffic);
             expectInTraffic(cited);
             m_window.showPage(Page::Groups);
         }
@@ -189,9 +194,15 @@ protected:
                 return !one.at("subject").at("group").is_null() && one.at("severity") != "note";
             });
             m_groups.chooseGroup(QString::fromStdString(listing.group));
-            // The list has those of one rank newest first.
             const std::vector<Finding> known = m_groups.feed()->snapshot().findingsOf(listing.group);
-            EXPECT_TRUE(std::ranges::is_permutation(m_groups.findings().findings(), known));
+            for (const Finding& finding : known) {
+                const auto hasIt = [&finding](const InvestigationEvent& event) {
+                    return std::ranges::any_of(event.findings, [&finding](const auto& one) { return *one == finding; });
+                };
+                EXPECT_TRUE(!finding.subject.group ||
+                            std::ranges::any_of(m_groups.details().events().allEvents(), hasIt))
+                    << finding.code;
+            }
             expectSame(known, ofGroup);
             if (followsLinks && !ofGroup.empty()) {
                 ASSERT_TRUE(m_groups.saveAs(TimelineBar::Export::Html, m_page));
@@ -255,10 +266,10 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
 TEST_F(SameFindings, TheLinksOfLostOffsetsLeadToThatPartitionsOffset) {
     openSource(m_window, {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/proxy/scenarios/problem-offsets-lost.pcap.xz")},
                Page::Groups);
-    ASSERT_TRUE(becomesTrue([this] { return m_groups.findings().count() > 0; }));
-    const Finding finding = m_groups.findings().selected();
+    ASSERT_TRUE(becomesTrue([this] { return !m_groups.details().finding().code.empty(); }));
+    const Finding finding = m_groups.details().finding();
     ASSERT_EQ(finding.code, "OFFSETS_LOST");
-    Q_EMIT m_groups.findings().links().clicked(FindingLinks::Link::Evidence);
+    Q_EMIT m_groups.details().links().clicked(FindingLinks::Link::Evidence);
     Inspector& inspector = m_groups.tables().inspector();
     ASSERT_TRUE(becomesTrue([&inspector] { return inspector.tree() != nullptr; }));
     const QModelIndex field = inspector.fieldTree().currentIndex();

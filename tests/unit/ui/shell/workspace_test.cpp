@@ -13,7 +13,6 @@
 #include "ui/pages/files/files_page.h"
 #include "ui/pages/groups/all_groups_panel.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/group_now.h"
 #include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/details/selection_details.h"
@@ -32,6 +31,7 @@
 #include "ui/pages/traffic/traffic_tools.h"
 #include "ui/parts/exchanges/exchange_texts.h"
 #include "ui/parts/filter_field.h"
+#include "ui/parts/finding_links.h"
 #include "ui/parts/findings_panel.h"
 #include "ui/parts/group_words.h"
 #include "ui/parts/log_excerpt_view.h"
@@ -81,7 +81,7 @@ protected:
     void openRestart() {
         openTimelines(m_window, {m_restart});
         m_workspace.go({Page::Groups, {QStringLiteral("payments")}});
-        EXPECT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
+        EXPECT_TRUE(eventually([this] { return !m_groups.details().finding().code.empty(); }));
     }
     void openTraffic(const QString& path) {
         openSource(m_window, {path}, Page::Traffic);
@@ -97,6 +97,15 @@ protected:
         EXPECT_TRUE(eventually([&] { return dialog.isNull(); }));
         return path;
     }
+    static std::vector<std::string> titlesOf(const GroupsPage& page) {
+        std::vector<std::string> titles;
+        std::ranges::transform(page.feed()->snapshot().events->of(page.group().toStdString()),
+                               std::back_inserter(titles), &InvestigationEvent::title);
+        return titles;
+    }
+    std::vector<Finding> findingsOfGroup() const {
+        return m_groups.feed()->snapshot().findingsOf(m_groups.group().toStdString());
+    }
     // Opens the saved file in a window of its own, and compares.
     void expectSamePicture(MainWindow& other, const QString& path) {
         other.show();
@@ -110,7 +119,7 @@ protected:
         }
         EXPECT_EQ(timelineJson(*other.groups().timeline().shown()), expected.toStdString());
         EXPECT_EQ(other.groups().timeline().selection(), m_groups.timeline().selection());
-        EXPECT_TRUE(eventually([&] { return other.groups().findings().count() == m_groups.findings().count(); }));
+        EXPECT_TRUE(eventually([&] { return titlesOf(other.groups()) == titlesOf(m_groups); }));
     }
 
     QTemporaryDir m_folder;
@@ -196,9 +205,9 @@ TEST_F(OneWorkspace, NotesOutlastAnotherLogZone) {
 
 TEST_F(OneWorkspace, AFindingLeadsToTimelineTrafficAndBytesAndBack) {
     openTimelines(m_window, {inProject("tests/proxy/recordings/poll_timeout.bad.bsrec.xz")});
-    ASSERT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
-    FindingLinks& links = m_groups.findings().links();
-    const Finding finding = m_groups.findings().selected();
+    ASSERT_TRUE(eventually([this] { return !m_groups.details().finding().code.empty(); }));
+    FindingLinks& links = m_groups.details().links();
+    const Finding finding = m_groups.details().finding();
     Q_EMIT links.clicked(FindingLinks::Link::Timeline);
     EXPECT_EQ(m_workspace.location().object.member.toStdString(), finding.memberId);
     Q_EMIT links.clicked(FindingLinks::Link::Traffic);
@@ -231,10 +240,10 @@ TEST_F(OneWorkspace, ARebalanceIsASequenceWhoseArrowsLeadToBytes) {
 
 TEST_F(OneWorkspace, ASavedRecordingShowsTheSamePicture) {
     openRestart();
-    Q_EMIT m_groups.findings().links().clicked(FindingLinks::Link::Timeline);
+    Q_EMIT m_groups.details().links().clicked(FindingLinks::Link::Timeline);
     MainWindow other(nullptr, {});
     expectSamePicture(other, save("restart.bsrec"));
-    Q_EMIT other.groups().findings().links().clicked(FindingLinks::Link::Evidence);
+    Q_EMIT other.groups().details().links().clicked(FindingLinks::Link::Evidence);
     EXPECT_TRUE(eventually([&] { return other.groups().tables().inspector().document() != nullptr; }));
 }
 
@@ -252,7 +261,7 @@ TEST_F(OneWorkspace, SavedLogsKeepOnlyTheLinesThatAreEvidence) {
         saveFile(log.toStdString(),
                  asBytes(fileBytes(inProject("resources/samples/consumer.log")).toStdString() + "password=hunter2\n")));
     openTimelines(m_window, {inProject("resources/samples/broker.log"), log});
-    ASSERT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
+    ASSERT_TRUE(eventually([this] { return !m_groups.details().finding().code.empty(); }));
     const QString path = save("logs.bsrec");
     EXPECT_FALSE(fileBytes(path).contains("hunter2"));
     EXPECT_FALSE(fileBytes(path).contains(m_folder.path().toUtf8()));
@@ -265,14 +274,14 @@ TEST_F(OneWorkspace, SavedLogsKeepOnlyTheLinesThatAreEvidence) {
 
 TEST_F(OneWorkspace, AViewOfVersion1Opens) {
     openTimelines(m_window, {inProject("tests/unit/ui/shell/view-1.bsrec")});
-    ASSERT_TRUE(eventually([this] { return m_groups.findings().count() > 0; }));
-    EXPECT_THAT(m_groups.findings().selected().message, ::testing::HasSubstr("stopped polling, leaving 2 partitions"));
+    ASSERT_TRUE(eventually([this] { return !m_groups.details().finding().code.empty(); }));
+    EXPECT_THAT(m_groups.details().finding().message, ::testing::HasSubstr("stopped polling, leaving 2 partitions"));
     EXPECT_GT(m_groups.timeline().selection().timeMs, 0);
 }
 
 TEST_F(OneWorkspace, AViewOfVersion3Opens) {
     openTimelines(m_window, {inProject("tests/unit/ui/shell/view-3.bsrec")});
-    const std::vector<Finding> findings = m_groups.findings().findings();
+    const std::vector<Finding> findings = findingsOfGroup();
     ASSERT_EQ(findings.size(), 2U);
     EXPECT_EQ(findings[0].title, "Request failing");
     EXPECT_EQ(mainCitation(findings[0])->field, "response.errorCode");
@@ -285,9 +294,9 @@ TEST_F(OneWorkspace, AViewOfVersion4Opens) {
     ASSERT_TRUE(!lags.empty() && lags.back().status != nullptr);
     EXPECT_TRUE(lags.front().isInferred);
     EXPECT_EQ(lags.back().status->partitions.at(1).state, LagState::Stuck);
-    EXPECT_THAT(m_groups.findings().selected().blockingRecords,
+    EXPECT_THAT(m_groups.details().finding().blockingRecords,
                 ::testing::ElementsAre(TopicRecordPlace{"payments", 1, 40}));
-    Q_EMIT m_groups.findings().links().clicked(FindingLinks::Link::Record);
+    Q_EMIT m_groups.details().links().clicked(FindingLinks::Link::Record);
     EXPECT_EQ(m_window.page(), Page::Topics);
 }
 
@@ -372,7 +381,7 @@ TEST_F(OneWorkspace, AViewOfVersion9Opens) {
 TEST_F(OneWorkspace, AViewOfVersion10Opens) {
     openTimelines(m_window, {inProject("tests/unit/ui/shell/view-10.bsrec.xz")});
     m_workspace.go({Page::Groups, {QStringLiteral("checkout.order-enricher")}});
-    const std::vector<EventSentence> events = groupEvents(*m_groups.timeline().shown(), {});
+    const std::vector<InvestigationEvent> events = m_groups.feed()->snapshot().events->of("checkout.order-enricher");
     ASSERT_EQ(events.size(), 1U);
     EXPECT_EQ(events[0].caption, "Deployment, timeouts");
     EXPECT_EQ(events[0].cost.partitionMs.bound, Figure::Bound::About);
@@ -384,11 +393,8 @@ TEST_F(OneWorkspace, AViewOfVersion11Opens) {
     for (const char* group : {"risk.scorer", "payments.ledger-writer"}) {
         m_workspace.go({Page::Groups, {QLatin1String(group)}});
         ASSERT_TRUE(m_groups.now() != nullptr);
-        LagHistory lags;
-        lags.push_back(m_groups.now()->lag());
-        // As the view of all groups has them.
-        std::vector<EventSentence> events = timelineEvents(*m_groups.timeline().shown(), {.omitsRoutine = true});
-        addLagEvents(events, *m_groups.timeline().shown(), lags);
+        ConcludedEvents events = m_groups.feed()->snapshot().events->of(group);
+        std::erase_if(events, std::mem_fn(&InvestigationEvent::isRoutine));
         ASSERT_EQ(events.size(), 1U) << group;
         EXPECT_THAT(events[0].message,
                     ::testing::HasSubstr("of getting payments.settled-7 (inferred). Offset 105 is text"));
@@ -455,14 +461,14 @@ TEST_F(OneWorkspace, AnEventOfAllGroupsOpensItsGroupWithThatMomentInView) {
     openTimelines(m_window, {inProject("tests/proxy/scenarios/scene-killed-before-restart.bsrec.zst")});
     m_groups.chooseAllGroups();
     AllGroupsPanel& all = m_groups.allGroups();
-    const std::vector<EventSentence> events = all.events().events();
-    const auto found = std::ranges::find(events, "fraud", &EventSentence::group);
+    const std::vector<InvestigationEvent> events = all.events().events();
+    const auto found = std::ranges::find(events, "fraud", &InvestigationEvent::group);
     ASSERT_NE(found, events.end());
-    const EventSentence& timeout = *found;
+    const InvestigationEvent& timeout = *found;
     all.events().selectEvent(timeout);
     Q_EMIT all.events().rowChosen();
     EXPECT_EQ(m_groups.group(), u"fraud");
-    EXPECT_EQ(m_groups.groupEvents().selectedEvent().value_or(EventSentence()).fromMs, timeout.fromMs);
+    EXPECT_EQ(m_groups.groupEvents().selectedEvent().value_or(InvestigationEvent()).fromMs, timeout.fromMs);
     EXPECT_EQ(m_groups.timeline().selection().timeMs, momentOfEvent(timeout));
     EXPECT_TRUE(m_groups.timeline().scale().shows(momentOfEvent(timeout)));
 }
@@ -527,7 +533,7 @@ TEST_F(OneWorkspace, TheHtmlReportHasTheSourceAndTheShownGroup) {
     EXPECT_TRUE(html.contains("<p>Stable")) << "the file goes on after this group's last event";
     EXPECT_TRUE(html.contains("<h1>rolling-restart.bsrec</h1>"));
     EXPECT_TRUE(html.contains("data:image/png;base64,iVBORw0KGgo"));
-    EXPECT_EQ(html.count("data-code="), std::ssize(m_groups.findings().findings()));
+    EXPECT_EQ(html.count("data-code="), std::ssize(findingsOfGroup()));
     EXPECT_EQ(html.count("<details>"), std::ssize(m_groups.timeline().shown()->rebalances));
 }
 

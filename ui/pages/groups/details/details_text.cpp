@@ -37,7 +37,13 @@ DetailsText::DetailsText(const QString& accessibleName, QWidget* parent) : QText
     document()->setDocumentMargin(Metrics::Spacing);
     document()->setDefaultFont(compactFont());
     connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) {
-        if (const std::size_t at = link.path().toUInt(); at < m_links.size()) {
+        const std::size_t at = link.path().toUInt();
+        if (link.scheme() == u"fold") {
+            if (m_unfolded.erase(at) == 0) {
+                m_unfolded.insert(at);
+            }
+            showHtml();
+        } else if (at < m_links.size()) {
             Q_EMIT evidenceWanted(EventEvidence(m_links[at]));
         }
     });
@@ -46,6 +52,7 @@ DetailsText::DetailsText(const QString& accessibleName, QWidget* parent) : QText
 void DetailsText::setDetails(std::vector<SelectionDetails> sections, SharedTimeline timeline) {
     if (sections.empty() || m_sections.empty() || sections.front().title != m_sections.front().title) {
         verticalScrollBar()->setValue(0);
+        m_unfolded.clear();
     } else if (hasFocus() && textCursor().hasSelection()) {
         return;  // the user is copying text, or is on a link
     }
@@ -82,12 +89,25 @@ void DetailsText::showHtml() {
     const Palette& colours = Palette::of(palette());
     m_links.clear();
     QString html;
-    for (const SelectionDetails& details : m_sections) {
+    for (std::size_t at = 0; at < m_sections.size(); ++at) {
+        const SelectionDetails& details = m_sections[at];
         const QColor advice = details.isWarning ? colours.warning : colours.text;
         const QString title =
             html.isEmpty() ? QStringLiteral("font-weight:bold") : QStringLiteral("font-weight:bold;margin-top:10px");
-        html += detailParagraph(details.title, title) + detailParagraph(details.lead, {}) + rowsHtml(details) +
-                detailParagraph(details.advice, QStringLiteral("color:") + advice.name());
+        const bool isOpen = !details.isFolded || m_unfolded.contains(at);
+        if (details.isFolded) {
+            html +=
+                QStringLiteral("<div style='margin:6px 1px 3px'><a style='color:%1;text-decoration:none' "
+                               "href='fold:%2'>%3 %4</a></div>")
+                    .arg(colours.muted.name(), QString::number(at), isOpen ? QStringLiteral("▾") : QStringLiteral("▸"),
+                         detailHtml(details.title.toStdString()));
+        } else {
+            html += detailParagraph(details.title, title);
+        }
+        if (isOpen) {
+            html += detailParagraph(details.lead, {}) +
+                    detailParagraph(details.advice, QStringLiteral("color:") + advice.name()) + rowsHtml(details);
+        }
     }
     if (html != std::exchange(m_html, html)) {
         // A countdown must not scroll away what is read.

@@ -5,6 +5,7 @@
 #include "ui/pages/groups/timeline/member_tints.h"
 
 #include <QTextBrowser>
+#include <set>
 
 namespace brokerscope {
 
@@ -38,6 +39,7 @@ private:
     MemberTintCache m_tints;
     ShortNames m_names;
     QString m_html;
+    std::set<std::size_t> m_unfolded;  // positions of sections
 };
 
 }  // namespace brokerscope

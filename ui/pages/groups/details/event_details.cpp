@@ -3,10 +3,12 @@
 #include "core/groups/timeline/departures.h"
 #include "core/groups/timeline/member_names.h"
 #include "core/text/groups/cost_text.h"
+#include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_labels.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 
 #include <QCoreApplication>
+#include <ranges>
 
 #include <algorithm>
 
@@ -21,27 +23,9 @@ EventTextOptions localTextOptions() {
     return textOptionsIn(QTimeZone::systemTimeZone());
 }
 
-// How far the closest overlapping episode is from having the event's start. Nothing: none overlaps it.
-std::optional<std::int64_t> distanceToEvent(const Finding& finding, const EventSentence& event) {
-    std::vector<FindingEpisode> episodes = finding.episodes;
-    if (episodes.empty()) {
-        episodes.push_back({.fromMs = finding.timeMs, .toMs = finding.timeMs, .count = 1});
-    }
-    if (finding.isOngoing == true) {
-        episodes.back().toMs = kStillGoing;
-    }
-    std::optional<std::int64_t> closest;
-    for (const FindingEpisode& episode : episodes) {
-        if (episode.fromMs <= event.toMs && episode.toMs >= event.fromMs) {
-            closest = std::min(closest.value_or(INT64_MAX), std::abs(episode.fromMs - event.fromMs));
-        }
-    }
-    return closest;
-}
-
-std::vector<const GroupIncident*> failuresIn(const TimelineSnapshot& timeline, const EventSentence& event) {
+std::vector<const GroupIncident*> failuresIn(const TimelineSnapshot& timeline, const InvestigationEvent& event) {
     std::vector<const GroupIncident*> failures;
-    if (event.kind == EventKind::Other) {
+    if (event.runStartsMs.empty()) {
         return failures;
     }
     for (const GroupIncident& incident : timeline.incidents) {
@@ -55,50 +39,36 @@ std::vector<const GroupIncident*> failuresIn(const TimelineSnapshot& timeline, c
 
 }  // namespace
 
-const Finding* findingOfEvent(const EventSentence& event, std::span<const Finding> findings) {
-    if (event.severity < Severity::Warning && event.kind != EventKind::Reset) {
-        return nullptr;
+SelectionDetails eventDetails(const InvestigationEvent& event, const TimelineSnapshot* timeline) {
+    std::string title = event.title();
+    std::string lead = eventMessage(event, timeline);
+    if (title == lead) {
+        title = secondsText(event.fromMs, localTextOptions());
     }
-    const Finding* best = nullptr;
-    std::tuple<bool, bool, bool, std::int64_t> bestOrder;
-    for (const Finding& finding : findings) {
-        const std::optional<std::int64_t> distance = distanceToEvent(finding, event);
-        if (!distance) {
-            continue;
-        }
-        // A stuck partition and the crash loop that it causes are two events at one time.
-        const bool isOfOtherKind = finding.blockingRecords.empty() == event.blockingRecord.has_value();
-        const std::tuple order(isOfOtherKind, finding.severity < Severity::Warning, !finding.effectOf.empty(),
-                               *distance);
-        if (best == nullptr || order < bestOrder) {
-            best = &finding;
-            bestOrder = order;
-        }
-    }
-    return best;
-}
-
-SelectionDetails eventDetails(const EventSentence& event, const Finding* finding) {
-    std::string title = event.headline.empty() ? event.caption : event.headline;
-    if (title.empty()) {
-        title = finding != nullptr ? finding->title : secondsText(event.fromMs, localTextOptions());
-    }
-    std::string lead = event.cause.empty() ? event.message : event.cause;
     if (event.isUnfinished) {
         lead += ' ' + EventDetailTexts::tr("Its end was not seen.").toStdString();
     }
     if (const std::string comparison = comparisonText(event, localTextOptions()); !comparison.empty()) {
         lead += ' ' + comparison;
     }
-    return {.title = QString::fromStdString(title),
-            .lead = QString::fromStdString(lead),
-            .advice = finding != nullptr ? QString::fromStdString(finding->advice) : QString()};
+    SelectionDetails details{.title = QString::fromStdString(title), .lead = QString::fromStdString(lead)};
+    if (event.peakLag.isKnown()) {
+        details.rows.push_back(
+            {.label = EventDetailTexts::tr("Peak lag").toStdString(), .text = countFigureLabel(event.peakLag)});
+    }
+    if (!event.findings.empty() && (event.needsAttention || event.runStartsMs.empty())) {
+        const SelectionDetails ofFinding = findingDetails(*event.findings.front());
+        details.advice = ofFinding.advice;
+        std::ranges::copy_if(ofFinding.rows, std::back_inserter(details.rows), [](const RebalanceRow& row) {
+            return row.label == EventDetailTexts::tr("Next").toStdString();
+        });
+    }
+    return details;
 }
 
-SelectionDetails failureDetails(const TimelineSnapshot& timeline, const EventSentence& event, const Finding* finding) {
+SelectionDetails failureDetails(const TimelineSnapshot& timeline, const InvestigationEvent& event) {
     constexpr std::size_t kMaxListedFailures = 200;
-    SelectionDetails details{.title = finding != nullptr ? QString::fromStdString(finding->title)
-                                                         : EventDetailTexts::tr("Departures")};
+    SelectionDetails details{.title = EventDetailTexts::tr("Failed members"), .isFolded = true};
     const std::vector<const GroupIncident*> failures = failuresIn(timeline, event);
     details.title += QStringLiteral(" (%L1)").arg(failures.size());
     const EventTextOptions options = localTextOptions();
@@ -117,13 +87,16 @@ SelectionDetails failureDetails(const TimelineSnapshot& timeline, const EventSen
 }
 
 // A finding comes last, since it may cite another of its episodes.
-std::optional<EventEvidence> evidenceOfEvent(const TimelineSnapshot& timeline, const EventSentence& event,
-                                             const Finding* finding) {
+std::optional<EventEvidence> evidenceOfEvent(const TimelineSnapshot& timeline, const InvestigationEvent& event) {
     std::vector<EventEvidence> places;
     if (const auto failures = failuresIn(timeline, event); !failures.empty()) {
         places = failures.front()->evidence;
     }
-    if (const int first = rebalanceWithNumber(timeline.rebalances, event.firstRebalance); first >= 0) {
+    for (const std::uint32_t number : event.rebalanceNumbers | std::views::take(1)) {
+        const int first = rebalanceWithNumber(timeline.rebalances, number);
+        if (first < 0) {
+            continue;
+        }
         for (const RebalanceTrigger& trigger : timeline.rebalances[static_cast<std::size_t>(first)].triggers) {
             places.push_back(trigger.evidence);
         }
@@ -133,20 +106,22 @@ std::optional<EventEvidence> evidenceOfEvent(const TimelineSnapshot& timeline, c
         mark != marks.end() && mark->timeMs == event.fromMs) {
         places.push_back(mark->evidence);
     }
-    if (const Citation* cited = finding != nullptr ? mainCitation(*finding) : nullptr) {
-        places.push_back(cited->place);
+    for (const SharedFinding& finding : event.findings) {
+        if (const Citation* cited = mainCitation(*finding)) {
+            places.push_back(cited->place);
+        }
     }
     const auto found = std::ranges::find_if(places, [](const auto& place) { return !evidenceLabel(place).empty(); });
     return found != places.end() ? std::optional(*found) : std::nullopt;
 }
 
-SelectionDetails rangeDetails(const EventSentence& figures) {
+SelectionDetails rangeDetails(const InvestigationEvent& figures) {
     const EventTextOptions options = localTextOptions();
     const QString period =
         EventDetailTexts::tr("%1 to %2 (%3)")
             .arg(QString::fromStdString(secondsText(figures.fromMs, options)),
                  QString::fromStdString(secondsText(figures.toMs, options)), spanText(figures.toMs - figures.fromMs));
-    SelectionDetails details{.title = QString::fromStdString(figures.headline), .lead = period};
+    SelectionDetails details{.title = QString::fromStdString(figures.caption), .lead = period};
     if (details.title.isEmpty()) {
         details.title = EventDetailTexts::tr("Selected range");
     }
@@ -155,7 +130,7 @@ SelectionDetails rangeDetails(const EventSentence& figures) {
                                 .text = figure.empty() ? EventDetailTexts::tr("unknown").toStdString() : figure});
     };
     add(EventDetailTexts::tr("Longest pause"), pauseLabel(figures.cost.longestMs));
-    add(EventDetailTexts::tr("Partition-seconds"), partitionSecondsLabel(figures.cost.partitionMs));
+    add(EventDetailTexts::tr("Total pause"), pauseLabel(figures.cost.partitionMs));
     add(EventDetailTexts::tr("Peak lag"), countFigureLabel(figures.peakLag));
     add(EventDetailTexts::tr("Rebalances"), std::to_string(figures.rebalances));
     return details;

@@ -3,25 +3,27 @@
 #include "core/groups/timeline/member_names.h"
 #include "core/investigation/detectors/lag_findings.h"
 #include "core/text/groups/event_sentences.h"
+#include "core/text/groups/group_labels.h"
 #include "ui/pages/groups/details/details_text.h"
 #include "ui/pages/groups/details/event_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/group_now.h"
 #include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
+#include "ui/parts/diagnosis_dialog.h"
+#include "ui/parts/finding_links.h"
 #include "ui/parts/group_health.h"
 #include "ui/style/metrics.h"
 
 #include <QBoxLayout>
 #include <QEvent>
 #include <QPushButton>
-#include <QStackedWidget>
+#include <QTableView>
 
 namespace brokerscope {
 namespace {
 
-constexpr int kListShare = 68;
-constexpr int kTextShare = 32;
+constexpr int kListShare = 60;
+constexpr int kTextShare = 40;
 
 QWidget* makeDetailsHalf(const QWidgetList& parts, QWidget* parent) {
     auto* half = new QWidget(parent);
@@ -37,18 +39,22 @@ QWidget* makeDetailsHalf(const QWidgetList& parts, QWidget* parent) {
 
 // What the user has selected, without what changes by itself.
 auto selectionOf(const GroupDetails::Subject& subject) {
-    const Finding finding = subject.selectedFinding.value_or(Finding());
     return std::tuple(subject.group != nullptr ? subject.group->timeline()->group : std::string(), subject.selection,
-                      finding.code, finding.subject, EventRowKey::of(subject.selectedEvent.value_or(EventSentence())),
+                      EventRowKey::of(subject.selectedEvent.value_or(InvestigationEvent())),
                       subject.selectedRange.has_value());
 }
 
-QString adviceForLag(const LagRow& row, const std::vector<Finding>& findings) {
-    const std::string_view code = findingCodeOf(row.verdict->state);
-    const auto finding = std::ranges::find_if(findings, [&](const Finding& one) {
-        return one.code == code && one.subject.topic.value_or(row.offsets->topic) == row.offsets->topic;
-    });
-    return finding == findings.end() ? QString() : QString::fromStdString(finding->advice);
+// Of the partition's verdict; null: there is none.
+const Finding* findingOfLag(const LagRow& row, const ConcludedEvents& events) {
+    for (const InvestigationEvent& event : events) {
+        for (const SharedFinding& finding : event.findings) {
+            if (finding->code == findingCodeOf(row.verdict->state) &&
+                finding->subject.topic.value_or(row.offsets->topic) == row.offsets->topic) {
+                return finding.get();
+            }
+        }
+    }
+    return nullptr;
 }
 
 }  // namespace
@@ -56,13 +62,16 @@ QString adviceForLag(const LagRow& row, const std::vector<Finding>& findings) {
 GroupDetails::GroupDetails(QWidget* parent)
     : QWidget(parent)
     , m_events(new EventTable(EventTable::Scope::OneGroup, this))
-    , m_findings(new GroupFindingsList(this))
-    , m_lists(new QStackedWidget(this))
+    , m_links(new FindingLinks(this))
     , m_text(new DetailsText(tr("Details"), this)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    m_lists->addWidget(m_events);
-    m_lists->addWidget(m_findings);
+    connect(m_links, &FindingLinks::diagnosisRequested, this, std::bind_front(diagnoseAddress, this));
+    connect(&m_events->table(), &QTableView::activated, this, [this] {
+        if (const EventRow* row = m_events->selectedRow(); row != nullptr && !row->canOpen && m_targets.record) {
+            Q_EMIT recordWanted(*m_targets.record);
+        }
+    });
     m_text->installEventFilter(this);
     connect(m_text, &DetailsText::evidenceWanted, this, &GroupDetails::evidenceWanted);
     auto* divider = new QFrame(this);
@@ -71,7 +80,7 @@ GroupDetails::GroupDetails(QWidget* parent)
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(makeDetailsHalf({m_lists}, this), kListShare);
+    layout->addWidget(makeDetailsHalf({m_events}, this), kListShare);
     layout->addWidget(divider);
     layout->addWidget(makeDetailsHalf({m_text, makeFooter()}, this), kTextShare);
     refresh(true);
@@ -80,7 +89,7 @@ GroupDetails::GroupDetails(QWidget* parent)
 QWidget* GroupDetails::makeFooter() {
     m_footer = new QWidget(this);
     m_footer->installEventFilter(this);
-    m_findingLinks = makeDetailsHalf({&m_findings->links()}, m_footer);
+    m_findingLinks = makeDetailsHalf({m_links}, m_footer);
     m_findingLinks->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* buttons = new QHBoxLayout;
     const auto addButton = [this, buttons](const QString& text, const std::function<void()>& action) {
@@ -105,10 +114,6 @@ QWidget* GroupDetails::makeFooter() {
     return m_footer;
 }
 
-void GroupDetails::listFindings(bool isOn) {
-    m_lists->setCurrentWidget(isOn ? static_cast<QWidget*>(m_findings) : m_events);
-}
-
 void GroupDetails::setSubject(Subject subject) {
     const bool isNewSelection = selectionOf(subject) != selectionOf(m_subject);
     m_subject = std::move(subject);
@@ -130,46 +135,46 @@ bool GroupDetails::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
+const InvestigationEvent* GroupDetails::shownEvent() const {
+    if (m_subject.selectedEvent) {
+        return &*m_subject.selectedEvent;
+    }
+    const TimelineSelection& selection = m_subject.selection;
+    const bool isOtherSelected =
+        selection.rebalance > 0 || (selection.row && selection.row->isLane()) || m_subject.selectedRange;
+    if (isOtherSelected || !m_subject.presentEvent) {
+        return nullptr;
+    }
+    return &*m_subject.presentEvent;
+}
+
+Finding GroupDetails::finding() const {
+    const InvestigationEvent* event = shownEvent();
+    if (event == nullptr && m_subject.presentEvent) {
+        event = &*m_subject.presentEvent;
+    }
+    if (event == nullptr || event->findings.empty()) {
+        return {};
+    }
+    return *event->findings.front();
+}
+
 GroupDetails::Sections GroupDetails::sectionsOfSubject(Targets& targets) const {
+    if (const InvestigationEvent* event = shownEvent()) {
+        return eventSections(*event, targets);
+    }
     const GroupNow* group = m_subject.group.get();
     const TimelineSelection& selection = m_subject.selection;
     const LaneRow row = selection.row.value_or(LaneRow());
-    const bool isOfPresent = selection.rebalance == 0 && group != nullptr;
-    if (m_subject.selectedEvent && m_subject.selectedEvent->isStored) {
-        targets.hasSummary = true;
-        return {eventDetails(*m_subject.selectedEvent, nullptr),
-                SelectionDetails{.lead = tr("This event was stored earlier, without its rebalances and evidence.")}};
-    }
-    if (m_subject.selectedEvent && group != nullptr) {
-        return eventSections(*m_subject.selectedEvent, targets);
-    }
-    if (m_subject.selectedFinding) {
-        return findingSections(*m_subject.selectedFinding, targets);
-    }
     if (group != nullptr && row.kind == LaneKind::Partition) {
         return partitionSections(row.index, targets);
     }
     if (group != nullptr && row.kind == LaneKind::Member) {
         return {memberSection(MemberIndex{row.index}, selection.interval, targets), rebalanceSection()};
     }
-    if (isOfPresent && m_subject.selectedRange) {
+    if (selection.rebalance == 0 && m_subject.selectedRange) {
         targets.hasSummary = true;
         return {rangeDetails(*m_subject.selectedRange)};
-    }
-    const auto cause = std::ranges::find_if(m_subject.findings, [](const Finding& finding) {
-        return namesSharedCause(finding) && finding.isOngoing == true && finding.effectOf.empty();
-    });
-    if (isOfPresent && cause != m_subject.findings.end()) {
-        return findingSections(*cause, targets);
-    }
-    if (isOfPresent && !group->problems().empty()) {
-        return partitionSections(group->problems().front(), targets);
-    }
-    if (const SilentMember* silent = isOfPresent ? group->firstSilent() : nullptr) {
-        return {memberSection(findMember(group->timeline()->lanes, silent->memberId), -1, targets)};
-    }
-    if (selection.rebalance == 0 && !m_subject.findings.empty()) {
-        return findingSections(m_subject.findings.front(), targets);
     }
     return {rebalanceSection()};
 }
@@ -184,6 +189,7 @@ void GroupDetails::refresh(bool isNewSelection) {
     const bool isNewRecord = targets.record && targets.record != m_targets.record;
     m_targets = std::move(targets);
     m_text->setDetails(std::move(sections), m_subject.group != nullptr ? m_subject.group->timeline() : nullptr);
+    m_links->setFinding(finding());
     m_findingLinks->setVisible(m_targets.finding.has_value());
     m_copy->setVisible(m_targets.hasSummary);
     // There is room for two buttons.
@@ -197,33 +203,78 @@ void GroupDetails::refresh(bool isNewSelection) {
     }
 }
 
-GroupDetails::Sections GroupDetails::eventSections(const EventSentence& event, Targets& targets) const {
-    const TimelineSnapshot& timeline = *m_subject.group->timeline();
-    const Finding* finding = findingOfEvent(event, m_subject.findings);
-    targets.hasSummary = true;
-    targets.evidence = evidenceOfEvent(timeline, event, finding);
-    Sections sections{eventDetails(event, finding)};
-    if (event.blockingRecord) {
-        sections.push_back(recordSection(*event.blockingRecord, {}, false, targets));
+GroupDetails::Sections GroupDetails::eventSections(const InvestigationEvent& event, Targets& targets) const {
+    targets.hasSummary = m_subject.group != nullptr || event.isStored;
+    if (event.isStored) {
+        return {eventDetails(event, nullptr),
+                SelectionDetails{.lead = tr("This event was stored earlier, without its rebalances and evidence.")}};
     }
-    if (SelectionDetails failures = failureDetails(timeline, event, finding); !failures.rows.empty()) {
+    const TimelineSnapshot* timeline = m_subject.group != nullptr ? m_subject.group->timeline().get() : nullptr;
+    Sections sections{eventDetails(event, timeline)};
+    addRecordOfEvent(event, sections, targets);
+    for (const SharedFinding& finding : event.findings) {
+        if (!event.message.contains(finding->message) && !event.group.empty()) {
+            sections.push_back(findingDetails(*finding));
+            sections.back().isFolded = true;
+            if (const Citation* cited = mainCitation(*finding)) {
+                sections.back().rows.push_back(
+                    {.label = tr("Evidence").toStdString(), .text = evidenceLabel(cited->place)});
+                sections.back().rows.back().evidence = cited->place;
+            }
+        }
+    }
+    // The links lead to a finding's latest occurrence, which may be in a later event.
+    if (!event.findings.empty() && (event.needsAttention || event.runStartsMs.empty()) && !targets.record &&
+        event.findings.front()->timeMs <= event.toMs) {
+        targets.finding = {event.findings.front()->code, event.findings.front()->subject};
+    }
+    if (timeline == nullptr) {
+        return sections;
+    }
+    targets.evidence = evidenceOfEvent(*timeline, event);
+    const MemberIndex culprit = findMember(timeline->lanes, event.memberId);
+    if (culprit != MemberIndex::None && event.toMs == kStillGoing) {
+        sections.push_back(memberSection(culprit, -1, targets));
+        sections.back().isFolded = m_subject.group->silence(culprit) == nullptr;
+    }
+    const RebalanceList& rebalances = timeline->rebalances;
+    if (!rebalances.empty() && rebalances.back().span.toMs == kStillGoing &&
+        std::ranges::binary_search(event.rebalanceNumbers, rebalances.back().number)) {
+        sections.push_back(rebalanceDetails(*timeline, rebalances.back(), m_subject.nowMs));
+        sections.back().isFolded = !event.findings.empty();
+    }
+    if (SelectionDetails failures = failureDetails(*timeline, event); !failures.rows.empty()) {
         sections.push_back(std::move(failures));
     }
     return sections;
 }
 
-GroupDetails::Sections GroupDetails::findingSections(const Finding& finding, Targets& targets) const {
-    targets.finding = {finding.code, finding.subject};
-    SelectionDetails details = findingDetails(finding, m_subject.findings);
-    const auto& records = finding.blockingRecords;
-    if (records.empty()) {
-        return {details, rebalanceSection()};
+// Its blocking record, or the one at which the group stands now.
+void GroupDetails::addRecordOfEvent(const InvestigationEvent& event, Sections& sections, Targets& targets) const {
+    const GroupNow* group = m_subject.group.get();
+    std::optional<TopicRecordPlace> record = event.blockingRecord;
+    bool isDropped = false;
+    for (const SharedFinding& finding : event.findings) {
+        if (const auto& records = finding->blockingRecords; !record && !records.empty()) {
+            record = group != nullptr ? group->worstOf(records) : records.front();
+            isDropped = finding->code == findingCodeOf(LagState::Dropping);
+        }
     }
-    if (namesSharedCause(finding) && !m_subject.selectedFinding) {
-        targets.finding.reset();  // its advice needs the room of the links
+    if (!record) {
+        return;
     }
-    return {details, recordSection(m_subject.group != nullptr ? m_subject.group->worstOf(records) : records.front(), {},
-                                   finding.code == findingCodeOf(LagState::Dropping), targets)};
+    const auto lane = group != nullptr ? group->laneOf(record->topic, record->partition) : std::nullopt;
+    const auto row = lane ? group->lagOf(*lane) : std::nullopt;
+    const bool isPresent = row && event.toMs == kStillGoing;
+    std::string oddity;
+    if (isPresent && !event.blockingRecord && row->verdict->unreadOffset == record->offset) {
+        oddity = row->verdict->oddity;
+    }
+    sections.push_back(recordSection(*record, oddity, isDropped, targets));
+    if (lane && isPresent) {
+        sections.push_back(partitionDetails(*group, *lane, -1));
+        sections.back().isFolded = true;
+    }
 }
 
 SelectionDetails GroupDetails::memberSection(MemberIndex member, int interval, Targets& targets) const {
@@ -245,13 +296,11 @@ GroupDetails::Sections GroupDetails::partitionSections(std::uint32_t partition, 
     SelectionDetails details =
         partitionDetails(group, partition, interval, interval >= 0 ? m_subject.selection.timeMs : -1);
     const std::optional<LagRow> row = group.lagOf(partition);
-    if (row) {
-        details.advice = adviceForLag(*row, m_subject.findings);
-    }
-    for (const Finding& finding : m_subject.findings) {
-        for (const TopicRecordPlace& record : finding.blockingRecords) {
-            if (finding.code == findingCodeOf(LagState::Dropping) && row && row->verdict->state == LagState::Dropping &&
-                record.topic == row->offsets->topic && record.partition == row->offsets->partition) {
+    if (const Finding* finding = row ? findingOfLag(*row, m_subject.recentEvents) : nullptr) {
+        details.advice = QString::fromStdString(finding->advice);
+        for (const TopicRecordPlace& record : finding->blockingRecords) {
+            if (row->verdict->state == LagState::Dropping && record.topic == row->offsets->topic &&
+                record.partition == row->offsets->partition) {
                 return {details, recordSection(record, {}, true, targets)};
             }
         }
@@ -297,11 +346,9 @@ std::optional<EventEvidence> GroupDetails::firstEvidence() const {
     if (m_targets.evidence) {
         return m_targets.evidence;
     }
-    if (m_targets.finding && (m_subject.selectedFinding || !m_subject.findings.empty())) {
-        const Finding& finding = m_subject.selectedFinding ? *m_subject.selectedFinding : m_subject.findings.front();
-        if (const Citation* cited = mainCitation(finding)) {
-            return cited->place;
-        }
+    const Finding shown = finding();
+    if (const Citation* cited = mainCitation(shown)) {
+        return cited->place;
     }
     return m_text->firstEvidence();
 }

@@ -1,23 +1,22 @@
 #pragma once
 
-#include "core/text/groups/event_sentence.h"
+#include "core/investigation/events/investigation_event.h"
 #include "ui/pages/groups/details/selection_details.h"
 #include "ui/pages/groups/timeline/timeline_scene.h"
 
 #include <QWidget>
 
 class QPushButton;
-class QStackedWidget;
 
 namespace brokerscope {
 
 class DetailsText;
 class EventTable;
-class GroupFindingsList;
+class FindingLinks;
 
-// The Events and Findings tabs. The left part lists the group's events or findings. The right part describes what is
-// selected, or else the group's worst problem or latest rebalance, followed by what goes with it: the next record, or
-// the rebalance. While the pointer is on one of its buttons, only a new selection changes what they do. GUI thread.
+// The Events tab. The left part lists the group's events. The right part describes what is selected, or else the
+// present event: its conclusion and advice, then the record that it is about, and folded below those its findings and
+// members. While the pointer is on one of its buttons, only a new selection changes what they do. GUI thread.
 class GroupDetails : public QWidget {
     Q_OBJECT
 
@@ -25,18 +24,18 @@ public:
     struct Subject {
         std::shared_ptr<const GroupNow> group = {};  // null: it has no timeline
         TimelineSelection selection = {};
-        std::vector<Finding> findings = {};
-        std::optional<Finding> selectedFinding = {};
-        std::optional<EventSentence> selectedEvent = {};
-        std::optional<EventSentence> selectedRange = {};  // see rangeDetails()
+        std::optional<InvestigationEvent> presentEvent = {};
+        ConcludedEvents recentEvents = {};  // for the advice on a partition
+        std::optional<InvestigationEvent> selectedEvent = {};
+        std::optional<InvestigationEvent> selectedRange = {};  // see rangeDetails()
         std::int64_t nowMs = 0;
     };
 
     explicit GroupDetails(QWidget* parent);
 
     EventTable& events() const { return *m_events; }
-    GroupFindingsList& findings() const { return *m_findings; }
-    void listFindings(bool isOn);  // in place of the events
+    Finding finding() const;  // that explains the shown or present event best; without a code: there is none
+    FindingLinks& links() const { return *m_links; }
 
     void setRemovalCheck(std::function<bool(const QString& memberId)> check) { m_canRemove = std::move(check); }
     void setSubject(Subject subject);
@@ -64,7 +63,7 @@ private:
         std::optional<EventEvidence> evidence = {};  // of an event
         std::optional<TopicRecordPlace> record = {};
         QString removableMember = {};
-        std::optional<std::pair<std::string, FindingSubject>> finding = {};  // its code and subject
+        std::optional<std::pair<std::string, FindingSubject>> finding = {};  // its code and subject, for the links
 
         bool operator==(const Targets&) const = default;
     };
@@ -73,8 +72,9 @@ private:
     QWidget* makeFooter();
     void refresh(bool isNewSelection);
     Sections sectionsOfSubject(Targets& targets) const;
-    Sections eventSections(const EventSentence& event, Targets& targets) const;
-    Sections findingSections(const Finding& finding, Targets& targets) const;
+    Sections eventSections(const InvestigationEvent& event, Targets& targets) const;
+    void addRecordOfEvent(const InvestigationEvent& event, Sections& sections, Targets& targets) const;
+    const InvestigationEvent* shownEvent() const;  // null: something else is shown
     Sections partitionSections(std::uint32_t partition, Targets& targets) const;
     SelectionDetails memberSection(MemberIndex member, int interval, Targets& targets) const;
     SelectionDetails recordSection(const TopicRecordPlace& record, const std::string& oddity, bool isDropped,
@@ -86,8 +86,7 @@ private:
     std::optional<RecordPreview> m_preview;
     std::function<bool(const QString&)> m_canRemove;
     EventTable* m_events;
-    GroupFindingsList* m_findings;
-    QStackedWidget* m_lists;
+    FindingLinks* m_links;
     DetailsText* m_text;
     QWidget* m_footer = nullptr;
     QWidget* m_findingLinks = nullptr;

@@ -3,7 +3,6 @@
 #include "core/groups/assignors/migration_check.h"
 #include "core/groups/timeline/group_moment.h"
 #include "core/text/formats/assignment_text.h"
-#include "ui/forms/severity_kind.h"
 #include "ui/inspector/bytes_pane.h"
 #include "ui/inspector/explanation_strip.h"
 #include "ui/inspector/field_tree.h"
@@ -11,7 +10,6 @@
 #include "ui/models/base/value_format.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/member_chip_delegate.h"
 #include "ui/pages/groups/details/sequence_view.h"
 #include "ui/pages/groups/details/what_if_panel.h"
@@ -40,6 +38,9 @@
 
 namespace brokerscope {
 namespace {
+
+enum GroupTab : std::uint8_t { EventsTab, MembersTab, PartitionsTab, EvidenceTab };
+enum PartitionView : std::uint8_t { LagView, ByMemberView, ByPartitionView };
 
 // From the proxy or a capture.
 bool hasMembersRequests(const TimelineSnapshot& timeline) {
@@ -86,12 +87,9 @@ GroupTables::GroupTables(const SchemaRegistry& registry, QWidget* parent)
     m_evidence->addWidget(m_logLines);
     m_sequence = new SequenceView(registry, this);
     m_pages = {{Table::Details, m_details}, {Table::Members, m_memberTable}, {Table::Owners, assignment},
-               {Table::Lag, lagTable},      {Table::Evidence, m_evidence},   {Table::Sequence, m_sequence},
-               {Table::Findings, m_details}};
+               {Table::Lag, lagTable},      {Table::Evidence, m_evidence},   {Table::Sequence, m_sequence}};
     for (const auto& [table, page] : m_pages) {
-        if (m_stack->indexOf(page) < 0) {
-            m_stack->addWidget(page);
-        }
+        m_stack->addWidget(page);
     }
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1);
@@ -111,14 +109,8 @@ void GroupTables::setUpTitle() {
     m_choice->setAccessibleName(tr("Views of the group"));
     m_choice->setDrawBase(false);
     m_choice->setExpanding(false);
-    for (const auto& [table, title] : {std::pair{Table::Details, tr("Events")},
-                                       {Table::Members, tr("Members")},
-                                       {Table::Owners, tr("Assignment")},
-                                       {Table::Lag, tr("Lag")},
-                                       {Table::Evidence, tr("Evidence")},
-                                       {Table::Sequence, tr("Sequence")},
-                                       {Table::Findings, tr("Findings")}}) {
-        m_choice->setTabData(m_choice->addTab(title), static_cast<int>(table));
+    for (const QString& title : {tr("Events"), tr("Members"), tr("Partitions"), tr("Evidence")}) {
+        m_choice->addTab(title);
     }
     m_title->addBefore(m_choice);
     const auto addButton = [this](const QString& name) {
@@ -128,8 +120,11 @@ void GroupTables::setUpTitle() {
         m_title->addAfter(button);
         return button;
     };
-    m_byPartition = addButton(tr("By partition"));
-    m_byPartition->setCheckable(true);
+    m_partitionView = new SegmentedControl({tr("Lag"), tr("Assignment"), tr("Compare")}, this);
+    m_partitionView->setAccessibleName(tr("View of the partitions"));
+    m_title->addAfter(m_partitionView);
+    m_showsSequence = addButton(tr("Sequence"));
+    m_showsSequence->setCheckable(true);
     for (const int step : {-1, 1}) {
         QToolButton* button = addButton(step < 0 ? tr("Previous rebalance (p)") : tr("Next rebalance (n)"));
         button->setIcon(icon(step < 0 ? QStringLiteral("chevron-left") : QStringLiteral("chevron-right")));
@@ -179,9 +174,9 @@ QWidget* GroupTables::makeAssignment() {
     m_whatIf = new WhatIfPanel(views);
     views->addWidget(m_whatIf);
     views->addWidget(page);
-    connect(m_byPartition, &QToolButton::toggled, this, [this, views](bool isByPartition) {
-        views->setCurrentIndex(isByPartition ? 1 : 0);
-        updateRemark();
+    connect(m_partitionView, &SegmentedControl::currentIndexChanged, this, [this, views] {
+        views->setCurrentIndex(static_cast<int>(isByPartition()));
+        showTable();
     });
     return views;
 }
@@ -200,16 +195,7 @@ void GroupTables::setUpChoices() {
                 [this, table] { chooseCurrent(*table); });
     }
     connect(&m_details->events(), &EventTable::rebalanceActivated, this, [this] { setTable(Table::Sequence); });
-    connect(&m_details->findings(), &GroupFindingsList::findingsChanged, this, &GroupTables::labelFindingsTab);
-}
-
-// It is the last tab, so that its width moves no other.
-void GroupTables::labelFindingsTab() {
-    const std::vector<Finding>& findings = m_details->findings().findings();
-    const int tab = tabOf(Table::Findings);
-    m_choice->setTabText(tab, findings.empty() ? tr("Findings") : tr("Findings (%L1)").arg(findings.size()));
-    const StatusKind kind = findings.empty() ? StatusKind::Neutral : kindOf(findings.front().severity);
-    m_choice->setTabIcon(tab, kind >= StatusKind::Warning ? icon(statusIconName(kind), statusIconRole(kind)) : QIcon());
+    connect(m_showsSequence, &QToolButton::toggled, this, &GroupTables::showTable);
 }
 
 void GroupTables::chooseCurrent(const QTableView& table) {
@@ -237,23 +223,18 @@ void GroupTables::setTimeline(const SharedTimeline& timeline) {
 }
 
 void GroupTables::show(const SharedTimeline& timeline, std::int64_t timeMs, std::uint32_t rebalance) {
-    const int sequenceTab = tabOf(Table::Sequence);
     const bool isSameGroup = timeline != nullptr && m_timeline != nullptr && timeline->group == m_timeline->group;
-    const bool hasTraffic =
-        (isSameGroup && m_choice->isTabVisible(sequenceTab)) || (timeline != nullptr && hasMembersRequests(*timeline));
+    m_hasTraffic = (isSameGroup && m_hasTraffic) || (timeline != nullptr && hasMembersRequests(*timeline));
     m_timeline = timeline;
     m_timeMs = timeMs;
     m_rebalance = rebalance;
     if (!isSameGroup) {
         m_maximize->setChecked(false);
     }
-    if (!hasTraffic && table() == Table::Sequence) {
-        setTable(Table::Details);
+    if (!m_hasTraffic) {
+        m_showsSequence->setChecked(false);
     }
-    // Qt 6.4 drops a pending layout if this is called without a change.
-    if (hasTraffic != m_choice->isTabVisible(sequenceTab)) {
-        m_choice->setTabVisible(sequenceTab, hasTraffic);
-    }
+    m_showsSequence->setVisible(m_hasTraffic && m_choice->currentIndex() == EvidenceTab);
     refreshTable();
 }
 
@@ -273,7 +254,6 @@ void GroupTables::refreshTable() {
             m_sequence->showRebalance(m_timeline, shownRebalance());
             break;
         case Table::Details:
-        case Table::Findings:
         case Table::Lag:
         case Table::Evidence:
             break;
@@ -305,28 +285,43 @@ const Rebalance* GroupTables::shownRebalance() const {
     return at < 0 ? nullptr : &m_timeline->rebalances[static_cast<std::size_t>(at)];
 }
 
-int GroupTables::tabOf(Table table) const {
-    for (int tab = 0; tab < m_choice->count(); ++tab) {
-        if (m_choice->tabData(tab) == static_cast<int>(table)) {
-            return tab;
-        }
-    }
-    return -1;
-}
-
 void GroupTables::setTable(Table table) {
-    const int tab = tabOf(m_pages.contains(table) ? table : Table::Details);
-    if (m_choice->isTabVisible(tab)) {
-        m_choice->setCurrentIndex(tab);
+    GroupTab tab = EventsTab;
+    if (table == Table::Members) {
+        tab = MembersTab;
+    } else if (table == Table::Lag || table == Table::Owners) {
+        tab = PartitionsTab;
+        if ((table == Table::Lag) != (m_partitionView->currentIndex() == LagView)) {
+            m_partitionView->setCurrentIndex(table == Table::Lag ? LagView : ByMemberView);
+        }
+    } else if (table == Table::Sequence && !m_hasTraffic) {
+        return;
+    } else if (table == Table::Evidence || table == Table::Sequence) {
+        tab = EvidenceTab;
+        m_showsSequence->setChecked(table == Table::Sequence);
     }
+    m_choice->setCurrentIndex(tab);
 }
 
 GroupTables::Table GroupTables::table() const {
-    return static_cast<Table>(m_choice->tabData(m_choice->currentIndex()).toInt());
+    switch (m_choice->currentIndex()) {
+        case MembersTab:
+            return Table::Members;
+        case PartitionsTab:
+            return m_partitionView->currentIndex() == LagView ? Table::Lag : Table::Owners;
+        case EvidenceTab:
+            return m_showsSequence->isChecked() ? Table::Sequence : Table::Evidence;
+        default:
+            return Table::Details;
+    }
+}
+
+bool GroupTables::isByPartition() const {
+    return m_partitionView->currentIndex() == ByPartitionView;
 }
 
 void GroupTables::setComparison(Comparison comparison) {
-    m_byPartition->setChecked(true);
+    m_partitionView->setCurrentIndex(ByPartitionView);
     m_comparison->setCurrentIndex(static_cast<int>(comparison));
 }
 
@@ -338,9 +333,9 @@ void GroupTables::pinMoment() {
 }
 
 void GroupTables::showTable() {
-    m_byPartition->setVisible(table() == Table::Owners);
+    m_partitionView->setVisible(m_choice->currentIndex() == PartitionsTab);
+    m_showsSequence->setVisible(m_hasTraffic && m_choice->currentIndex() == EvidenceTab);
     m_stack->setCurrentWidget(m_pages.at(table()));
-    m_details->listFindings(table() == Table::Findings);
     refreshTable();
     Q_EMIT tableChanged();
 }
@@ -366,8 +361,6 @@ void GroupTables::updateRemark() {
     std::string note;
     const QString moment = m_timeline != nullptr ? clockText(m_timeMs, m_zone) : QString();
     switch (table()) {
-        case Table::Findings:
-            break;
         case Table::Members:
             if (m_timeline != nullptr) {
                 remark =
@@ -382,7 +375,7 @@ void GroupTables::updateRemark() {
             }
             break;
         case Table::Owners:
-            if (m_timeline != nullptr && m_byPartition->isChecked()) {
+            if (m_timeline != nullptr && isByPartition()) {
                 remark = tr("%1 at %2")
                              .arg(countText(static_cast<std::uint64_t>(m_assignment->differenceCount()),
                                             tr("difference"), tr("differences")),

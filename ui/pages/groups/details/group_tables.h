@@ -36,14 +36,15 @@ class SegmentedControl;
 class TitleBar;
 class WhatIfPanel;
 
-// The tabs below a timeline: events with their details, members, who has what, lag, the raw thing behind an event, and
-// findings. Only the table that is seen is made up to date; another one is when it is chosen. GUI thread.
+// The tabs below a timeline: events with their details, members, partitions with their lag and assignment, and the raw
+// thing behind an event. Only the table that is seen is made up to date; another one is when it is chosen. GUI thread.
 class GroupTables : public QFrame {
     Q_OBJECT
 
 public:
-    // Saved workspaces store these numbers. 3 was a tab of rebalances, which are now rows of Details, the Events tab.
-    enum class Table : int { Details = 0, Members = 1, Owners = 2, Lag = 4, Evidence = 5, Sequence = 6, Findings = 7 };
+    // Saved workspaces store these numbers. 3 and 7 were tabs of rebalances and findings, which are now in Details, the
+    // Events tab. Lag and Owners share the Partitions tab, and Sequence is a view of the Evidence tab.
+    enum class Table : int { Details = 0, Members = 1, Owners = 2, Lag = 4, Evidence = 5, Sequence = 6 };
     // What the assignment is compared with.
     enum class Comparison : int { Target, Before, Moment };  // Before: the rebalance that is told of
 
@@ -92,8 +93,7 @@ private:
     void showTable();
     void refreshTable();
     const Rebalance* shownRebalance() const;  // null: none
-    void labelFindingsTab();
-    int tabOf(Table table) const;  // -1: there is none
+    bool isByPartition() const;
     void showAssignment();
     void updateRemark();
 
@@ -110,7 +110,9 @@ private:
     QTabBar* m_choice = nullptr;
     GroupDetails* m_details = nullptr;
     SegmentedControl* m_comparison = nullptr;
-    QToolButton* m_byPartition = nullptr;
+    SegmentedControl* m_partitionView = nullptr;
+    QToolButton* m_showsSequence = nullptr;
+    bool m_hasTraffic = false;  // of the members, which a sequence needs
     QToolButton* m_maximize = nullptr;
     WhatIfPanel* m_whatIf = nullptr;
     GroupLag m_latestLag;

@@ -148,38 +148,9 @@ QString findingTitle(const Finding& finding) {
     return finding.certainty == Certainty::Inferred ? DetailTexts::tr("%1 (inferred)").arg(title) : title;
 }
 
-// Whether the message has every word of the title, in any of its forms.
-bool repeatsTitle(const Finding& finding) {
-    constexpr qsizetype kStemLetters = 4;
-    const QString message = QString::fromStdString(finding.message);
-    return std::ranges::all_of(QString::fromStdString(finding.title).split(u' '), [&message](const QString& word) {
-        return message.contains(word.left(kStemLetters), Qt::CaseInsensitive);
-    });
-}
-
 }  // namespace
 
-std::int64_t latestStartOf(const Finding& finding) {
-    return finding.episodes.empty() ? finding.timeMs : finding.episodes.back().fromMs;
-}
-
-QString findingLine(const Finding& finding) {
-    QString line = QString::fromStdString(escapedName(finding.message));
-    if (!repeatsTitle(finding)) {
-        line.prepend(QString::fromStdString(finding.title) + QStringLiteral(": "));
-    }
-    const std::int64_t startMs = latestStartOf(finding);
-    if (startMs <= 0 || isUndated(startMs)) {
-        return line;
-    }
-    QString time = clockText(startMs, QTimeZone::systemTimeZone()).section(u'.', 0, 0);
-    if (finding.isOngoing) {
-        time = (*finding.isOngoing ? DetailTexts::tr("Since %1") : DetailTexts::tr("%1, over")).arg(time);
-    }
-    return time + QStringLiteral(" · ") + line;
-}
-
-SelectionDetails findingDetails(const Finding& finding, std::span<const Finding> ofGroup) {
+SelectionDetails findingDetails(const Finding& finding) {
     SelectionDetails details{.title = findingTitle(finding),
                              .lead = QString::fromStdString(finding.message) + u'.',
                              .advice = QString::fromStdString(finding.advice)};
@@ -188,10 +159,8 @@ SelectionDetails findingDetails(const Finding& finding, std::span<const Finding>
         addDetail(details, DetailTexts::tr("Next"), QString::fromStdString(escapedName(finding.next)));
     }
     if (const auto cause = findingCatalog().find(finding.effectOf); cause != findingCatalog().end()) {
-        const auto listed = std::ranges::find(ofGroup, finding.effectOf, &Finding::code);
-        details.advice =
-            DetailTexts::tr("Probably an effect of the finding \"%1\": see that first.")
-                .arg(QString::fromStdString(listed != ofGroup.end() ? listed->title : cause->second.title));
+        details.advice = DetailTexts::tr("Probably an effect of \"%1\": see that first.")
+                             .arg(QString::fromStdString(cause->second.title));
     }
     if (finding.timeMs > 0 && !isUndated(finding.timeMs)) {
         QString time = detailTime(finding.timeMs);

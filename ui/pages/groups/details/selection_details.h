@@ -10,10 +10,11 @@ class GroupNow;
 // The description of one selected thing. All texts are plain.
 struct SelectionDetails {
     QString title = {};
-    QString lead = {};  // above the rows
+    QString lead = {};  // with the advice above the rows
     std::vector<RebalanceRow> rows = {};
     QString advice = {};
     bool isWarning = false;  // the advice is one
+    bool isFolded = false;   // only its title is shown until that is clicked
 };
 
 // The start of a record's key and value, decoded where a schema is known.
@@ -25,11 +26,7 @@ struct RecordPreview {
     QString problem = {};  // why it could not be read
 };
 
-std::int64_t latestStartOf(const Finding& finding);  // of its latest episode
-// "10:27:04, over · Poll timeout: …", without a title that the message repeats.
-QString findingLine(const Finding& finding);
-
-SelectionDetails findingDetails(const Finding& finding, std::span<const Finding> ofGroup = {});
+SelectionDetails findingDetails(const Finding& finding);
 SelectionDetails rebalanceDetails(const TimelineSnapshot& timeline, const Rebalance& rebalance, std::int64_t nowMs);
 // `interval` is a position in the lane, or -1 for the present; `timeMs` is a moment within it.
 SelectionDetails memberDetails(const GroupNow& group, MemberIndex member, int interval);

@@ -10,7 +10,7 @@ constexpr std::size_t kMaxGroupsAssessedAtOnce = 500;  // about 5 ms
 }  // namespace
 
 bool GroupAssessor::isOutdated(const InvestigationSnapshot& assessed, const InvestigationSnapshot& now) {
-    return now.findings != assessed.findings || now.lags != assessed.lags ||
+    return now.events != assessed.events || now.lags != assessed.lags ||
            now.cluster.pausedMs != assessed.cluster.pausedMs ||
            now.cluster.history.wholePartitions != assessed.cluster.history.wholePartitions;
 }

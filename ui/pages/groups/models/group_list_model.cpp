@@ -1,6 +1,7 @@
 #include "ui/pages/groups/models/group_list_model.h"
 
 #include "ui/models/base/value_format.h"
+#include "ui/parts/group_health.h"
 
 #include <algorithm>
 #include <utility>
@@ -229,7 +230,7 @@ QVariant GroupListModel::data(const QModelIndex& index, int role) const {
         case SectionRole:
             return static_cast<int>(entry->section());
         case UrgentRole:
-            return isLagUrgent(entry->verdict);
+            return healthKind(*entry) == StatusKind::Error;
         case NoticeRole:
             return entry->section() == GroupHealth::Section::Now && !entry->hasProblem();
         case StaleRole:

@@ -12,7 +12,8 @@ namespace brokerscope {
 int EventDelegate::indentOf(const QModelIndex& index) const {
     const int step = scaledToFont(Metrics::IconSize);
     if (index.column() == EventModel::WhatColumn) {
-        return m_model.rowAt(index.row()).depth() * step;
+        const EventRow& row = m_model.rowAt(index.row());
+        return (row.depth() + static_cast<int>(row.isEffect)) * step;
     }
     return index.column() == EventModel::StartedColumn ? step : 0;
 }

@@ -9,6 +9,7 @@
 #include "ui/pages/groups/timeline/timeline_lanes.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope {
 namespace {
@@ -53,7 +54,7 @@ bool haveSameKeys(const std::vector<EventRow>& some, const std::vector<EventRow>
 
 bool hasWarningFigures(const EventRow& row) {
     const UnreadCost cost = row.cost();
-    const bool isWarning = row.rebalance != nullptr ? cost.isHarmful : row.event->severity >= Severity::Warning;
+    const bool isWarning = cost.isHarmful || (row.rebalance == nullptr && row.event->severity >= Severity::Warning);
     return isWarning && cost.longestMs.isKnown();
 }
 
@@ -98,12 +99,11 @@ void EventModel::addFigureColumns() {
     };
     add("took", tr("Took"), tr("The time from its start to its end."), &EventRow::durationText, {});
     add(
-        "longest-pause", tr("Longest pause"), tr("The longest time for which a partition was not read."),
+        "longest-pause", tr("Longest pause"), tr("The longest time for which a partition was not consumed."),
         [](const EventRow& row) { return QString::fromStdString(pauseLabel(row.cost().longestMs)); }, figureRoles);
     add(
-        "partition-seconds", tr("Partition-seconds"), tr("The sum of the pauses of all partitions."),
-        [](const EventRow& row) { return QString::fromStdString(partitionSecondsLabel(row.cost().partitionMs)); },
-        figureRoles);
+        "partition-seconds", tr("Total pause"), tr("The sum of the pauses of all partitions."),
+        [](const EventRow& row) { return QString::fromStdString(pauseLabel(row.cost().partitionMs)); }, figureRoles);
     add("peak-lag", tr("Peak lag"), tr("The highest total lag of the group, in records."),
         [](const EventRow& row) {
             return row.rebalance == nullptr ? QString::fromStdString(countFigureLabel(row.event->peakLag)) : QString();
@@ -121,7 +121,7 @@ QString EventModel::shortText(const EventRow& row) const {
 
 QVariant EventModel::rowData(const EventRow& row, int role) const {
     if (role == kCopyRole) {
-        return row.rebalance == nullptr ? eventLine(*row.event)
+        return row.rebalance == nullptr ? eventLine(*row.event, row.timeline)
                                         : QString::fromStdString(escapedName(row.text().toStdString()));
     }
     if (role != Qt::AccessibleDescriptionRole) {
@@ -142,9 +142,9 @@ QVariant EventModel::rowData(const EventRow& row, int role) const {
 
 void EventModel::addRebalanceRows(const EventRow& event, std::vector<EventRow>& rows) const {
     const RebalanceList& all = event.timeline->rebalances;
-    for (auto count = static_cast<std::uint32_t>(event.event->rebalances); count > 0; --count) {
+    for (const std::uint32_t number : event.event->rebalanceNumbers | std::views::reverse) {
         EventRow row = event;
-        row.key.rebalance = event.event->firstRebalance + count - 1;
+        row.key.rebalance = number;
         const int position = rebalanceWithNumber(all, row.key.rebalance);
         if (position < 0) {
             continue;
@@ -163,15 +163,36 @@ void EventModel::addRebalanceRows(const EventRow& event, std::vector<EventRow>& 
 std::vector<EventRow> EventModel::rowsOf(const Content& content) const {
     std::vector<EventRow> rows;
     std::map<EventRowKey, int> counts;
-    for (const EventSentence& event : content.events) {
-        EventRow row{
-            .key = EventRowKey::of(event), .event = &event, .timeline = timelineNamed(content.timelines, event.group)};
+    const auto add = [&](const InvestigationEvent& event, bool isEffect, bool hasEffects) {
+        EventRow row{.key = EventRowKey::of(event),
+                     .event = &event,
+                     .timeline = timelineNamed(content.timelines, event.group),
+                     .isEffect = isEffect};
         row.key.ordinal = counts[row.key]++;
-        row.canOpen = event.rebalances > 0 && !event.isStored && row.timeline != nullptr;
+        const bool hasRebalances = !event.rebalanceNumbers.empty() && row.timeline != nullptr;
+        row.canOpen = hasRebalances || hasEffects;
         row.isOpen = row.canOpen && m_open.contains(row.key);
         rows.push_back(row);
-        if (row.isOpen) {
+        if (row.isOpen && hasRebalances) {
             addRebalanceRows(row, rows);
+        }
+        return row.isOpen;
+    };
+    std::map<EventPlace, const InvestigationEvent*> causes;
+    for (const InvestigationEvent& event : content.events) {
+        if (content.foldsEffects) {
+            std::ranges::for_each(event.effects, [&](const EventPlace& effect) { causes.emplace(effect, &event); });
+        }
+    }
+    std::map<const InvestigationEvent*, std::vector<const InvestigationEvent*>> effects;  // null: of no cause
+    for (const InvestigationEvent& event : content.events) {
+        const auto cause = causes.find({event.group, event.fromMs});
+        effects[cause != causes.end() ? cause->second : nullptr].push_back(&event);
+    }
+    for (const InvestigationEvent* event : effects[nullptr]) {
+        if (add(*event, false, effects.contains(event)) && effects.contains(event)) {
+            std::ranges::for_each(effects[event],
+                                  [&add](const InvestigationEvent* effect) { add(*effect, true, false); });
         }
     }
     return rows;
@@ -230,6 +251,10 @@ void EventModel::clear() {
     m_open.clear();
     m_names.clear();
     setContent({});
+}
+
+const TimelineSnapshot* EventModel::timelineOf(const InvestigationEvent& event) const {
+    return timelineNamed(m_content.timelines, event.group);
 }
 
 int EventModel::rowOf(const EventRowKey& key) const {

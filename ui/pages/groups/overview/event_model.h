@@ -29,8 +29,9 @@ public:
     static constexpr int kWarningRole = Qt::UserRole + 1;
 
     struct Content {
-        std::vector<EventSentence> events = {};      // newest first
-        std::vector<SharedTimeline> timelines = {};  // of their groups, by name
+        std::vector<InvestigationEvent> events = {};  // newest first
+        std::vector<SharedTimeline> timelines = {};   // of their groups, by name
+        bool foldsEffects = false;                    // beneath the events of the cluster that caused them
     };
 
     explicit EventModel(QObject* parent);
@@ -41,7 +42,8 @@ public:
     void setOpen(const EventRowKey& key, bool isOpen);
     void clear();
 
-    const std::vector<EventSentence>& events() const { return m_content.events; }
+    const std::vector<InvestigationEvent>& events() const { return m_content.events; }
+    const TimelineSnapshot* timelineOf(const InvestigationEvent& event) const;  // null: it has none
     const EventRow& rowAt(int row) const override { return m_rows.at(static_cast<std::size_t>(row)); }
     int rowOf(const EventRowKey& key) const;  // -1: it is not visible
 

@@ -4,6 +4,7 @@
 #include "core/groups/timeline/unread_partitions.h"
 #include "core/text/formats/assignment_text.h"
 #include "core/text/groups/cost_text.h"
+#include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_labels.h"
 #include "core/text/groups/rebalance_sentences.h"
 #include "ui/pages/groups/timeline/time_ticks.h"
@@ -36,10 +37,10 @@ QString moveText(const TimelineSnapshot& timeline, const Rebalance& rebalance, c
 
 // The rebalance that is the whole event, and knows whether its duration is only a bound. Null: there is none.
 const Rebalance* soleRebalance(const EventRow& row) {
-    if (row.timeline == nullptr || row.event->rebalances != 1) {
+    if (row.timeline == nullptr || row.event->rebalanceNumbers.size() != 1) {
         return nullptr;
     }
-    const int position = rebalanceWithNumber(row.timeline->rebalances, row.event->firstRebalance);
+    const int position = rebalanceWithNumber(row.timeline->rebalances, row.event->rebalanceNumbers.front());
     if (position < 0) {
         return nullptr;
     }
@@ -49,10 +50,14 @@ const Rebalance* soleRebalance(const EventRow& row) {
 
 }  // namespace
 
-EventRowKey EventRowKey::of(const EventSentence& event) {
-    return {.group = event.group,
-            .firstRebalance = event.firstRebalance,
-            .fromMs = event.firstRebalance == 0 ? event.fromMs : 0};
+EventRowKey EventRowKey::of(const InvestigationEvent& event) {
+    if (!event.rebalanceNumbers.empty()) {
+        return {.group = event.group, .firstRebalance = event.rebalanceNumbers.front()};
+    }
+    if (event.isTransient || (event.toMs == kStillGoing && event.condition.empty())) {
+        return {.group = event.group, .caption = event.caption};
+    }
+    return {.group = event.group, .fromMs = event.fromMs};
 }
 
 EventRowKey EventRowKey::parent() const {
@@ -86,7 +91,7 @@ QString EventRow::startText() const {
 
 QString EventRow::text() const {
     if (rebalance == nullptr) {
-        return QString::fromStdString(event->shortText());
+        return QString::fromStdString(event->title());
     }
     if (move != nullptr) {
         return moveText(*timeline, *rebalance, *move);
@@ -118,7 +123,7 @@ QString EventRow::durationText() const {
 
 QString EventRow::toolTip() const {
     if (rebalance == nullptr) {
-        return QString::fromStdString(escapedName(event->message));
+        return QString::fromStdString(escapedName(eventMessage(*event, timeline)));
     }
     if (move != nullptr) {
         return QString::fromStdString(escapedName(text().toStdString()));
@@ -131,16 +136,16 @@ QString EventRow::toolTip() const {
     return stringListOf(lines).join(u'\n');
 }
 
-QString eventLine(const EventSentence& event) {
+QString eventLine(const InvestigationEvent& event, const TimelineSnapshot* timeline) {
     const QTimeZone zone = QTimeZone::systemTimeZone();
     const QString time = isUndated(event.fromMs)
                              ? QString()
                              : QDateTime::fromMSecsSinceEpoch(event.fromMs, zone).toString(Qt::ISODate) + u' ';
     const std::string group = event.group.empty() ? "" : event.group + ": ";
-    return time + QString::fromStdString(escapedName(group + event.message));
+    return time + QString::fromStdString(escapedName(group + eventMessage(event, timeline)));
 }
 
-std::int64_t momentOfEvent(const EventSentence& event) {
+std::int64_t momentOfEvent(const InvestigationEvent& event) {
     if (event.toMs == kStillGoing) {
         return -1;
     }

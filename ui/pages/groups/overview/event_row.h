@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/text/groups/event_sentence.h"
+#include "core/investigation/events/investigation_event.h"
 
 #include <QString>
 
@@ -11,11 +11,12 @@ struct EventRowKey {
     std::string group = {};
     std::uint32_t firstRebalance = 0;  // identifies a run of rebalances, whose start may still be corrected
     std::int64_t fromMs = 0;           // identifies any other event,
+    std::string caption = {};          // or this, if its start moves with each reading,
     int ordinal = 0;                   // with its position among those of the same time
     std::uint32_t rebalance = 0;       // its number; 0: the row is the event
     int move = -1;                     // its position among the rebalance's; -1: the row is no move
 
-    static EventRowKey of(const EventSentence& event);
+    static EventRowKey of(const InvestigationEvent& event);
     EventRowKey parent() const;  // of an event, itself
     EventRowKey event() const { return parent().parent(); }
     auto operator<=>(const EventRowKey&) const = default;
@@ -24,11 +25,12 @@ struct EventRowKey {
 // An event, one of its rebalances, or a partition that this moved. The pointers belong to the model.
 struct EventRow {
     EventRowKey key;
-    const EventSentence* event = nullptr;
+    const InvestigationEvent* event = nullptr;
     const TimelineSnapshot* timeline = nullptr;  // null: the event is about brokers
     const Rebalance* rebalance = nullptr;        // null: the row is the event
     std::size_t position = 0;                    // of that rebalance in the timeline
     const MovedPartition* move = nullptr;
+    bool isEffect = false;  // it stands beneath the event of the cluster that caused it
     bool canOpen = false;
     bool isOpen = false;
 
@@ -44,8 +46,8 @@ struct EventRow {
 };
 
 // With its date and group: "2027-01-04T10:27:04Z billing: app-4 timed out."
-QString eventLine(const EventSentence& event);
+QString eventLine(const InvestigationEvent& event, const TimelineSnapshot* timeline);
 // The moment at which a timeline shows the event's cause and harm; -1: the present.
-std::int64_t momentOfEvent(const EventSentence& event);
+std::int64_t momentOfEvent(const InvestigationEvent& event);
 
 }  // namespace brokerscope

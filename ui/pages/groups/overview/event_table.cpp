@@ -30,6 +30,7 @@ EventTable::EventTable(Scope scope, QWidget* parent)
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setItemDelegate(m_delegate);
     m_table->setColumnHidden(EventModel::GroupColumn, scope == Scope::OneGroup);
+    m_table->setColumnHidden(EventModel::LagColumn, scope == Scope::OneGroup);  // the details have it
     useCompactRows(*m_table);
     // The titles of the figures are wider than their cells.
     followFont(*m_table, [this] { m_table->horizontalHeader()->setFont(smallFont()); });
@@ -100,16 +101,24 @@ void EventTable::setPeriod(std::int64_t fromMs, std::int64_t toMs) {
 
 QString EventTable::text() const {
     QStringList lines;
-    for (const EventSentence& event : events()) {
-        lines.append(eventLine(event));
+    for (const InvestigationEvent& event : events()) {
+        lines.append(eventLine(event, m_model->timelineOf(event)));
     }
     lines.append(m_omission->text());
     return lines.join(u'\n');
 }
 
+ConcludedEvents EventTable::eventsWithMessages() const {
+    ConcludedEvents listed = events();
+    for (InvestigationEvent& event : listed) {
+        event.message = eventMessage(event, m_model->timelineOf(event));
+    }
+    return listed;
+}
+
 void EventTable::listEvents(Update update, const std::optional<EventRowKey>& selected) {
-    EventModel::Content listed{.timelines = m_all.timelines};
-    for (const EventSentence& event : m_all.events) {
+    EventModel::Content listed{.timelines = m_all.timelines, .foldsEffects = m_scope == Scope::AllGroups};
+    for (const InvestigationEvent& event : m_all.events) {
         // The time axis does not reach back to most stored events.
         const bool isInPeriod =
             (event.toMs >= m_fromMs && event.fromMs <= m_toMs) || (event.isStored && m_toMs == INT64_MAX);
@@ -165,15 +174,15 @@ void EventTable::select(const EventRowKey& key) {
     m_table->setCurrentIndex(m_model->index(m_model->rowOf(key), EventModel::WhatColumn));
 }
 
-void EventTable::selectEvent(const EventSentence& event) {
+void EventTable::selectEvent(const InvestigationEvent& event) {
     const EventRowKey key = EventRowKey::of(event);
     listEvents(Update::Now, key);
     m_table->scrollTo(m_table->currentIndex());
 }
 
 void EventTable::selectRebalance(std::uint32_t number) {
-    const auto event = std::ranges::find_if(m_all.events, [number](const EventSentence& one) {
-        return !one.isStored && number >= one.firstRebalance && number - one.firstRebalance < one.rebalances;
+    const auto event = std::ranges::find_if(m_all.events, [number](const InvestigationEvent& one) {
+        return std::ranges::binary_search(one.rebalanceNumbers, number);
     });
     if (event == m_all.events.end()) {
         clearSelection();

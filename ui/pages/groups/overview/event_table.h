@@ -30,14 +30,15 @@ public:
     void setPeriod(std::int64_t fromMs, std::int64_t toMs);  // one group's selected event stays listed outside it
 
     // These three emit nothing.
-    void selectEvent(const EventSentence& event);
+    void selectEvent(const InvestigationEvent& event);
     void selectRebalance(std::uint32_t number);  // opens its event
     void clearSelection();
     const EventRow* selectedRow() const;  // null: none. Valid until the next change.
 
-    const std::vector<EventSentence>& allEvents() const { return m_all.events; }
-    const std::vector<EventSentence>& events() const { return m_model->events(); }  // those that are listed
-    QString text() const;  // the same, a line each with its date and group
+    const std::vector<InvestigationEvent>& allEvents() const { return m_all.events; }
+    const std::vector<InvestigationEvent>& events() const { return m_model->events(); }  // those that are listed
+    ConcludedEvents eventsWithMessages() const;  // the listed ones; see eventMessage()
+    QString text() const;                        // the same, a line each with its date and group
     QLabel& omission() const { return *m_omission; }
     QTableView& table() const { return *m_table; }
 

@@ -88,7 +88,7 @@ QString activityName(SpanKind kind) {
     return QStringList{OverviewView::tr("no members"),  OverviewView::tr("has members"),
                        OverviewView::tr("commit"),      OverviewView::tr("unknown"),
                        OverviewView::tr("lag growing"), OverviewView::tr("short or planned pause"),
-                       OverviewView::tr("not read")}
+                       OverviewView::tr("not consumed")}
         .at(static_cast<int>(kind));
 }
 
@@ -403,7 +403,7 @@ void OverviewView::paintHead(const TimeAxis& axis) const {
     }
     paintBrokerLane(axis, m_content.brokerEvents, nowMs());
     painter.fillRect(0, brokers.bottom(), axis.frame().size.width(), 1, colours.border);
-    const auto ongoing = std::ranges::find(m_content.brokerEvents, kStillGoing, &EventSentence::toMs);
+    const auto ongoing = std::ranges::find(m_content.brokerEvents, kStillGoing, &InvestigationEvent::toMs);
     if (ongoing != m_content.brokerEvents.end()) {
         paintOverviewStatus(axis, brokers, QString::fromStdString(ongoing->caption), StatusKind::Warning);
     } else {

@@ -32,9 +32,9 @@ public:
         std::vector<std::int64_t> resetsMs = {};
     };
     struct Content {
-        std::vector<Lane> lanes = {};                  // in their order
-        std::vector<EventSentence> brokerEvents = {};  // newest first
-        std::vector<LaneSpan> brokersKnown = {};       // when a missing broker would have been noticed
+        std::vector<Lane> lanes = {};                       // in their order
+        std::vector<InvestigationEvent> brokerEvents = {};  // newest first
+        std::vector<LaneSpan> brokersKnown = {};            // when a missing broker would have been noticed
         std::int64_t beginMs = 0;
         bool isLive = false;
         bool isPaused = false;

@@ -46,14 +46,17 @@ void GroupStars::setStarred(const std::string& group, bool isStarred) {
 
 void GroupStars::record(const InvestigationSnapshot& snapshot) {
     // Until the watch has caught up, events of the past look ongoing.
-    if (m_names.empty() || snapshot.cluster.isCatchingUp) {
+    if (m_names.empty() || snapshot.cluster.isCatchingUp || snapshot.findings == nullptr) {
         return;
     }
     run([snapshot](StarFolder& folder) {
         for (const SharedTimeline& timeline : snapshot.timelines) {
             if (folder.starred().contains(timeline->group)) {
                 const LagHistory lags = snapshot.lagOf(timeline->group);
-                folder.record(timeline->group, groupEvents(*timeline, lags, kMaxStoredEvents),
+                ConcludedEvents events = snapshot.events->of(timeline->group);
+                std::erase_if(events, std::mem_fn(&InvestigationEvent::isTransient));
+                sortNewestFirst(events, kMaxStoredEvents);
+                folder.record(timeline->group, withWholeMessages(std::move(events), *timeline),
                               lastSeenMs(*timeline, lags));
             }
         }
@@ -68,7 +71,8 @@ void GroupStars::endWatch() {
     run([](StarFolder& folder) { folder.endWatch(); });
 }
 
-std::vector<EventSentence> GroupStars::eventsOf(const std::string& group, std::vector<EventSentence> live) const {
+std::vector<InvestigationEvent> GroupStars::eventsOf(const std::string& group,
+                                                     std::vector<InvestigationEvent> live) const {
     const auto stored = m_groups.find(group);
     return stored != m_groups.end() ? withStoredEvents(std::move(live), stored->second) : std::move(live);
 }

@@ -28,7 +28,7 @@ public:
 
     const std::set<std::string>& names() const { return m_names; }
     // As withStoredEvents(). A group without a star has only its live events.
-    std::vector<EventSentence> eventsOf(const std::string& group, std::vector<EventSentence> live) const;
+    std::vector<InvestigationEvent> eventsOf(const std::string& group, std::vector<InvestigationEvent> live) const;
 
 Q_SIGNALS:
     void changed();  // names()

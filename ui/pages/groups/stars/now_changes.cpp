@@ -29,7 +29,7 @@ bool showsRecovery(const GroupHealth& health, bool hadLagProblem) {
 
 void NowChanges::State::observe(const GroupHealth& health, std::int64_t nowMs) {
     if (health.section() == GroupHealth::Section::Now) {
-        hadLagProblem = hadLagProblem || isLagProblem(health.verdict) || !health.silentMembers.empty();
+        hadLagProblem = hadLagProblem || isLagProblem(health.verdict) || (health.event && health.event->isTransient);
     }
     const bool differs =
         isUnderNow ? showsRecovery(health, hadLagProblem) : health.section() == GroupHealth::Section::Now;

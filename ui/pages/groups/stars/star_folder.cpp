@@ -78,13 +78,14 @@ void StarFolder::setStarred(const std::string& group, bool isStarred) {
     change(group, [](StarFile&) {});
 }
 
-void StarFolder::record(const std::string& group, const std::vector<EventSentence>& live, std::int64_t lastSeenMs) {
+void StarFolder::record(const std::string& group, const std::vector<InvestigationEvent>& live,
+                        std::int64_t lastSeenMs) {
     const auto known = m_starred.find(group);
-    std::vector<EventSentence> recorded = storedForm(live, lastSeenMs);
+    std::vector<InvestigationEvent> recorded = storedForm(live, lastSeenMs);
     if (known == m_starred.end() || (recorded == known->second.recorded && !m_unsavedStars.contains(group))) {
         return;
     }
-    const std::vector<EventSentence> before = std::exchange(known->second.recorded, std::move(recorded));
+    const std::vector<InvestigationEvent> before = std::exchange(known->second.recorded, std::move(recorded));
     change(group, [&](StarFile& file) {
         file.events = storedForm(withStoredEvents(live, {.events = file.events, .recorded = before}), lastSeenMs);
     });

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/text/groups/star_file.h"
-#include "core/text/groups/stored_events.h"
+#include "core/investigation/events/star_file.h"
+#include "core/investigation/events/stored_events.h"
 
 #include <QStringList>
 
@@ -29,7 +29,7 @@ public:
     void load();
     void setStarred(const std::string& group, bool isStarred);
     // Adds the events of a watch, if the group is starred. The arguments are those of storedForm().
-    void record(const std::string& group, const std::vector<EventSentence>& live, std::int64_t lastSeenMs);
+    void record(const std::string& group, const std::vector<InvestigationEvent>& live, std::int64_t lastSeenMs);
     void endWatch();  // what was recorded can no longer be withdrawn
 
     const Groups& starred() const { return m_starred; }

@@ -18,21 +18,21 @@ constexpr qreal kBrokerBandStrength = 0.14;
 
 }  // namespace
 
-void paintBrokerBands(const TimeAxis& axis, std::span<const EventSentence> events, std::int64_t nowMs) {
+void paintBrokerBands(const TimeAxis& axis, std::span<const InvestigationEvent> events, std::int64_t nowMs) {
     const QColor colour = axis.palette().blend(axis.palette().muted, kBrokerBandStrength);
-    for (const EventSentence& event : events) {
+    for (const InvestigationEvent& event : events) {
         axis.painter().fillRect(
             axis.stretch(event.fromMs, std::min(event.toMs, nowMs), axis.frame().timeArea(), kMinBrokerBar), colour);
     }
 }
 
-void paintBrokerLane(const TimeAxis& axis, std::span<const EventSentence> events, std::int64_t nowMs) {
+void paintBrokerLane(const TimeAxis& axis, std::span<const InvestigationEvent> events, std::int64_t nowMs) {
     QPainter& painter = axis.painter();
     const QRect lane = axis.frame().brokers();
     axis.paintName(lane, QCoreApplication::translate("Timeline", "Brokers"));
-    std::vector<std::pair<QRect, const EventSentence*>> bars;
+    std::vector<std::pair<QRect, const InvestigationEvent*>> bars;
     QRegion taken;
-    for (const EventSentence& event : events) {
+    for (const InvestigationEvent& event : events) {
         const QRect bar = axis.stretch(event.fromMs, std::min(event.toMs, nowMs), lane, kMinBrokerBar);
         if (!bar.isEmpty()) {
             painter.fillRect(bar.adjusted(0, kBrokerBarInset, 0, -kBrokerBarInset), axis.palette().muted);
@@ -59,9 +59,9 @@ void paintBrokerLane(const TimeAxis& axis, std::span<const EventSentence> events
     }
 }
 
-QString brokerEventsAt(std::span<const EventSentence> events, const TimeScale& scale, int pixel) {
+QString brokerEventsAt(std::span<const InvestigationEvent> events, const TimeScale& scale, int pixel) {
     QStringList lines;
-    for (const EventSentence& event : events) {
+    for (const InvestigationEvent& event : events) {
         if (pixel >= scale.pixelOf(event.fromMs) - kMinBrokerBar &&
             pixel <= scale.pixelOf(event.toMs) + kMinBrokerBar) {
             lines.append(QString::fromStdString(event.message));

@@ -19,8 +19,8 @@ constexpr int kMinFlagBarWidth = 3;
 constexpr int kFlagGap = 8;
 constexpr int kFlagReach = 3;  // pixels beside a bar that still belong to it
 
-bool isWarningEvent(const EventSentence& event) {
-    return event.severity != Severity::Note;
+bool isWarningEvent(const InvestigationEvent& event) {
+    return event.severity != Severity::Note || event.cost.isHarmful;
 }
 
 // A label begins with its bar, or else ends with it.
@@ -47,14 +47,16 @@ void placeLabels(std::vector<EventFlag>& flags, const QRect& area) {
 
 }  // namespace
 
-std::vector<EventFlag> layOutFlags(std::span<const EventSentence> events, const TimelineFrame& frame,
+std::vector<EventFlag> layOutFlags(std::span<const InvestigationEvent> events, const TimelineFrame& frame,
                                    const TimeScale& scale, std::int64_t nowMs) {
     const QRect area = frame.flags();
     const std::int64_t fromMs = scale.fromMs();
     const std::int64_t toMs = scale.toMs();
     std::vector<EventFlag> flags;
-    for (const EventSentence& event : events) {
-        if (event.caption.empty() || event.fromMs > toMs || std::min(event.toMs, nowMs) < fromMs) {
+    for (const InvestigationEvent& event : events) {
+        const bool hasFlag =
+            !event.caption.empty() && !event.group.empty() && (!event.isTransient || event.needsAttention);
+        if (!hasFlag || event.fromMs > toMs || std::min(event.toMs, nowMs) < fromMs) {
             continue;
         }
         const int left = std::max(0, scale.pixelOf(event.fromMs));
@@ -96,7 +98,7 @@ void paintFlags(const TimeAxis& axis, std::span<const EventFlag> flags) {
     }
 }
 
-const EventSentence* flagAt(std::span<const EventFlag> flags, const TimelineFrame& frame, QPoint point) {
+const InvestigationEvent* flagAt(std::span<const EventFlag> flags, const TimelineFrame& frame, QPoint point) {
     if (!frame.flags().contains(point)) {
         return nullptr;
     }

@@ -63,7 +63,7 @@ void FoldedRows::update(const TimelineSnapshot& timeline, std::span<const std::u
 
 bool FoldedRows::hasSameRows(const FoldedRows& other) const {
     return m_folds.list.size() == other.m_folds.list.size() && m_bands.size() == other.m_bands.size() &&
-           (isEmpty() || m_problems == other.m_problems);
+           m_folds.ownRows == other.m_folds.ownRows && (isEmpty() || m_problems == other.m_problems);
 }
 
 const MemberFold* FoldedRows::foldOf(LaneRow row) const {
@@ -154,7 +154,8 @@ int FoldedRows::listRows(LaneLayout& layout, const Room& room) const {
     const std::vector<std::size_t>& folds = room.folds;
     const int text = room.text;
     const int line = text + kFoldedRowPadding;
-    const int fixed = kFoldedStateHeight + line + (static_cast<int>(m_problems.size()) * line);
+    const auto ownRows = std::span(m_folds.ownRows).first(layout.areMembersOpen() ? m_folds.ownRows.size() : 0);
+    const int fixed = kFoldedStateHeight + line + (static_cast<int>(m_problems.size() + ownRows.size()) * line);
     const int minimum = static_cast<int>(folds.size() + m_bands.size()) * text;
     int wanted = static_cast<int>(folds.size()) * (text + kFoldPadding);
     for (const TopicBand& band : m_bands) {
@@ -173,6 +174,10 @@ int FoldedRows::listRows(LaneLayout& layout, const Room& room) const {
             rows.push_back({.row = {.kind = LaneKind::Member, .index = member}, .height = line});
             members.push_back(member);
         }
+    }
+    for (const std::uint32_t member : ownRows) {
+        rows.push_back({.row = {.kind = LaneKind::Member, .index = member}, .height = line});
+        members.push_back(member);
     }
     for (const TopicBand& band : m_bands) {
         rows.push_back({.row = {.kind = LaneKind::Topic, .index = band.lanes.front()},

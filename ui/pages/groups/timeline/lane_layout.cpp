@@ -37,9 +37,6 @@ LaneSizes fittingLaneSizes(int height, const LaneCounts& counts, int text) {
         wanted = std::max(needed, std::min<double>(partitions * kGoodBandRow, room / 2));
     }
     sizes.member = std::clamp(share(room - wanted, counts.members), minRow, sizes.member);
-    if (counts.maySqueezeMembers && counts.mayBeBand && counts.members * sizes.member > room - needed) {
-        sizes.member = share(room - std::min(wanted, room / 2), counts.members);
-    }
     sizes.partition =
         std::min(sizes.partition, share(std::max(needed, room - counts.members * sizes.member), partitions));
     return sizes;
@@ -68,26 +65,7 @@ std::optional<int> LaneLayout::Section::place(std::uint32_t index) const {
 }
 
 void LaneLayout::setMembers(std::vector<std::uint32_t> order) {
-    MemberRows rows;
-    for (const std::uint32_t member : order) {
-        rows.push_back({member});
-    }
-    setMemberRows(std::move(rows));
-}
-
-void LaneLayout::setMemberRows(MemberRows rows) {
-    m_memberRows = std::move(rows);
-    m_members.set({});
-    for (const auto& row : m_memberRows) {
-        for (const std::uint32_t member : row) {
-            m_members.setPlace(member, m_members.order.size());
-        }
-        m_members.order.push_back(row.back());
-    }
-}
-
-const std::vector<std::uint32_t>& LaneLayout::membersBeside(LaneRow member) const {
-    return m_memberRows.at(static_cast<std::size_t>(m_members.places.at(member.index)));
+    m_members.set(std::move(order));
 }
 
 int LaneLayout::firstBandRow() const {

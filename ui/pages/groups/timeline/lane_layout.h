@@ -24,9 +24,6 @@ struct ListedRow {
     int height = 0;
 };
 
-// For each row, the members that follow one another in it. No row is empty.
-using MemberRows = std::vector<std::vector<std::uint32_t>>;
-
 // Heights in device-independent pixels. Below 1, some rows get no pixel.
 struct LaneSizes {
     int state = 32;
@@ -43,8 +40,7 @@ struct LaneSizes {
 struct LaneCounts {
     int members = 0;
     int partitions = 0;
-    int problems = 0;               // partitions that should stay out of a band
-    bool maySqueezeMembers = true;  // below the height of their names
+    int problems = 0;  // partitions that should stay out of a band
     bool mayBeBand = true;
 };
 
@@ -62,7 +58,6 @@ public:
     void setSizes(LaneSizes sizes) { m_sizes = sizes; }
     // The lanes to show, in the order of the rows. Each at most once.
     void setMembers(std::vector<std::uint32_t> order);
-    void setMemberRows(MemberRows rows);  // the last member of a row stands for it in row() and members()
     void setPartitions(std::vector<std::uint32_t> order);
     // These rows take the place of the sections, until it is given none. The first is the state.
     void setList(std::vector<ListedRow> rows);
@@ -81,8 +76,6 @@ public:
     std::optional<int> rowAt(int y) const;
     // Nothing for a row that is not shown.
     std::optional<int> numberOf(LaneRow row) const;
-    // Those that share the row of a member, which must be shown.
-    const std::vector<std::uint32_t>& membersBeside(LaneRow member) const;
     int firstBandRow() const;  // rowCount() without a band
 
 private:
@@ -99,7 +92,6 @@ private:
 
     LaneSizes m_sizes;
     Section m_members;
-    MemberRows m_memberRows;
     Section m_partitions;
     std::vector<ListedRow> m_list;
     std::vector<int> m_listTops;  // and the bottom of the last row

@@ -57,12 +57,6 @@ LaneName laneNameParts(LaneRow row, const TimelineScene& scene) {
                 const QString prefix = visibleText(QString::fromStdString(std::string(scene.namePrefix)));
                 return {QCoreApplication::translate("Timeline", "Members: %1…").arg(prefix), {}, false};
             }
-            if (scene.layout.sizes().member < QFontMetrics(scene.smallFont).ascent()) {
-                return {QCoreApplication::translate("Timeline", "%1 (“One row each” shows their names)")
-                            .arg(membersHeading(*scene.lanes.timeline())),
-                        {},
-                        false};
-            }
             return {membersHeading(*scene.lanes.timeline()), {}, false};
         case LaneKind::PartitionsHeading:
             return {partitionsHeading(scene), {}, false};

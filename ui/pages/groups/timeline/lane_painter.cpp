@@ -5,6 +5,7 @@
 #include "ui/pages/groups/drawing/bar_painter.h"
 #include "ui/pages/groups/drawing/timeline_colours.h"
 #include "ui/pages/groups/timeline/fold_painter.h"
+#include "ui/pages/groups/timeline/folded_rows.h"
 #include "ui/pages/groups/timeline/lane_names.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 #include "ui/pages/groups/timeline/timeline_lanes.h"
@@ -109,7 +110,7 @@ void LanePainter::paintRow(int number) {
             paintSigns(row, rect);
             return;
         case LaneKind::Member:
-            paintMembers(row, rect);
+            paintMember(row, rect);
             break;
         case LaneKind::Partition:
             if (m_scene.folded != nullptr) {
@@ -229,44 +230,25 @@ void LanePainter::paintStates(const QRect& rect) {
     }
 }
 
-void LanePainter::paintMembers(LaneRow last, const QRect& rect) {
-    const auto& members = m_scene.lanes.timeline()->lanes.members;
-    const std::vector<std::uint32_t>& all = m_scene.layout.membersBeside(last);
-    const auto joinX = [&](std::size_t at) {
-        return at < all.size() ? m_scene.scale.pixelOf(lifeOf(members[all[at]]).fromMs) : m_scene.frame.timeWidth();
-    };
-    // From the right, so that the mark of a timeout lies over the successor.
-    for (std::size_t at = all.size(); at-- > 0;) {
-        const LaneRow row{LaneKind::Member, all[at]};
-        if (joinX(at) < joinX(at + 1)) {
-            paintMember(row, rect);
-        }
-        paintEnds(row, rect, joinX(at + 1));
-        paintSigns(row, rect);
-    }
+// A present member beside the folds is one plain bar. The column at the right has its partitions.
+bool LanePainter::isCalm(LaneRow row) const {
+    return row.kind == LaneKind::Member && m_scene.folded != nullptr && m_scene.folded->foldOf(row) == nullptr;
 }
 
 void LanePainter::paintMember(LaneRow row, const QRect& rect) {
     const LaneTracks& tracks = m_scene.lanes.tracks(row);
-    QRect widest;
-    QRect stretch;
     for (std::size_t track = 0; track < tracks.count(); ++track) {
         tracks.runs(track, m_scene.scale, 0, rightEdge(), m_runs);
         for (const PixelRun& run : m_runs) {
-            if (const QRect solid = paintMemberRun(row, run, barOf(run, rect, barHeight(rect))); !solid.isEmpty()) {
-                stretch = solid.left() - stretch.right() <= kLabelRoom ? stretch | solid : solid;
-                widest = stretch.width() > widest.width() ? stretch : widest;
-            }
+            paintMemberRun(row, run, barOf(run, rect, barHeight(rect)));
         }
     }
-    if (const MemberIndex member{row.index}; !m_scene.hasRowPerMember && !widest.isEmpty()) {
-        paintLabel(widest, {m_scene.lanes.memberName(member), m_scene.lanes.memberSuffix(member)},
-                   m_scene.lanes.colourOf(member));
-    }
     paintSilenceLabels(row, rect);
+    paintEnds(row, rect);
+    paintSigns(row, rect);
 }
 
-QRect LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar) {
+void LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar) {
     const auto& members = m_scene.lanes.timeline()->lanes.members;
     const auto& intervals = members[row.index].intervals;
     const MemberInterval& interval = intervals[run.first];
@@ -281,18 +263,20 @@ QRect LanePainter::paintMemberRun(LaneRow row, const PixelRun& run, const QRect&
     if (interval.pendingRevocation && !interval.pendingRevocation->empty()) {
         m_painter.fillRect(bar.left(), bar.bottom() - kStripe + 1, bar.width(), kStripe, m_scene.palette.warning);
     }
+    if (isCalm(row)) {
+        return;
+    }
     const bool follows = run.first > 0 && isFollowedBy(intervals[run.first - 1].span, interval.span);
-    if (follows == m_scene.hasRowPerMember && bar.width() > 3) {
+    if (follows && bar.width() > 3) {
         m_painter.fillRect(bar.left(), bar.top(), 1, bar.height(), m_scene.palette.surface);
     }
-    if ((m_scene.hasRowPerMember || isIdle) && run.first == run.last && alive.width() > 2 * kLabelRoom) {
+    if (run.first == run.last && alive.width() > 2 * kLabelRoom) {
         paintLabel(alive, memberLabels(interval, m_scene), isIdle ? m_scene.palette.surface : colour);
     }
-    return isIdle ? QRect() : alive;
 }
 
 // Where it came and went.
-void LanePainter::paintEnds(LaneRow row, const QRect& rect, int successorX) {
+void LanePainter::paintEnds(LaneRow row, const QRect& rect) {
     const TimelineSnapshot& timeline = *m_scene.lanes.timeline();
     const auto& intervals = timeline.lanes.members[row.index].intervals;
     const TimeScale& scale = m_scene.scale;
@@ -301,7 +285,7 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect, int successorX) {
     for (; at < intervals.size() && intervals[at].span.fromMs < scale.toMs();) {
         const LaneSpan& span = intervals[at].span;
         const bool begins = at == 0 || !isFollowedBy(intervals[at - 1].span, span);
-        if (m_scene.hasRowPerMember && begins && !intervals[at].wasThere && span.fromMs > timeline.firstMs &&
+        if (begins && !isCalm(row) && !intervals[at].wasThere && span.fromMs > timeline.firstMs &&
             scale.shows(span.fromMs)) {
             const int room = at == 0 ? 0 : std::max(0, scale.pixelOf(intervals[at - 1].span.toMs));
             paintEnd(rect, scale.pixelOf(span.fromMs), QCoreApplication::translate("Timeline", "joined"),
@@ -311,7 +295,7 @@ void LanePainter::paintEnds(LaneRow row, const QRect& rect, int successorX) {
         if (ends && span.toMs <= timeline.lastMs && scale.shows(span.toMs)) {
             const GroupReason reason = departureReason(timeline.incidents, MemberIndex{row.index}, span.toMs);
             const int room = at + 1 == intervals.size()
-                                 ? successorX
+                                 ? m_scene.frame.timeWidth()
                                  : std::min(m_scene.frame.timeWidth(), scale.pixelOf(intervals[at + 1].span.fromMs));
             paintEnd(rect, scale.pixelOf(span.toMs), m_scene.words.reason ? m_scene.words.reason(reason) : QString(),
                      isFailure(reason) ? m_scene.palette.error : m_scene.palette.muted, room);
@@ -432,7 +416,7 @@ void LanePainter::paintOwnership(LaneRow row, const PixelRun& run, const QRect& 
             }
             if (m_isInBand) {
                 m_band.addBar(interval.owner, alive);
-            } else if (m_scene.hasRowPerMember) {
+            } else {
                 paintLabel(alive,
                            {m_scene.lanes.memberName(interval.owner), m_scene.lanes.memberSuffix(interval.owner)},
                            owner);
@@ -476,7 +460,7 @@ void LanePainter::paintSigns(LaneRow row, const QRect& rect) {
         const int x = m_scene.frame.gutter + pixel;
         if (isCommit && row.kind == LaneKind::Partition) {
             m_painter.fillRect(x, rect.top() + 1, kSignWidth, std::max(1, barHeight(rect) - 1), m_scene.palette.ok);
-        } else if (isCommit && (m_scene.hasRowPerMember || row == LaneRow())) {
+        } else if (isCommit && !isCalm(row)) {
             m_painter.fillRect(x, rect.bottom() - 2, 1, 2, m_scene.palette.muted);
         } else if (!isCommit) {
             labelMark(sign, x);

@@ -27,11 +27,10 @@ private:
     void paintName(LaneRow row, const QRect& rect);
     void paintHeading(LaneRow row, const QRect& rect);
     void paintStates(const QRect& rect);
-    void paintMembers(LaneRow last, const QRect& rect);
     void paintMember(LaneRow row, const QRect& rect);
-    // Returns the part that has the member's full colour.
-    QRect paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar);
-    void paintEnds(LaneRow row, const QRect& rect, int successorX);
+    bool isCalm(LaneRow row) const;
+    void paintMemberRun(LaneRow row, const PixelRun& run, const QRect& bar);
+    void paintEnds(LaneRow row, const QRect& rect);
     // The text stands between `x` and `roomTo`, on either side.
     void paintEnd(const QRect& rect, int x, const QString& text, const QColor& colour, int roomTo);
     void paintPartition(LaneRow row, const QRect& rect);

@@ -1,5 +1,6 @@
 #include "ui/pages/groups/timeline/member_folds.h"
 
+#include "core/groups/timeline/member_names.h"
 #include "core/groups/timeline/rebalance_runs.h"
 #include "ui/pages/groups/timeline/member_rows.h"
 
@@ -12,7 +13,6 @@ namespace {
 
 using MemberList = std::vector<std::uint32_t>;
 
-constexpr std::string_view kNameSeparators = "-_.";
 constexpr int kMaxDroppedSegments = 6;  // a UUID and a number
 constexpr std::size_t kMinFoldSize = 2;
 constexpr std::size_t kMaxFoldsAtOnce = 6;
@@ -43,22 +43,14 @@ Crowd largestCrowd(const GroupLanes& lanes, const MemberList& members) {
     return largest;
 }
 
-// Without its last segments. The first one always stays.
-std::string_view nameStem(const MemberLane& member, int droppedSegments) {
-    std::string_view name = member.instanceId.empty() ? member.clientId : member.instanceId;
-    for (; droppedSegments > 0; --droppedSegments) {
-        name = name.substr(0, name.find_last_of(kNameSeparators));
-    }
-    return name;
-}
-
 // With the longest stems that make folds of that size on average. Empty: there are none.
 std::vector<MemberFold> foldsByStem(const GroupLanes& lanes, const MemberList& members, std::size_t minSize) {
     for (int dropped = 1; dropped <= kMaxDroppedSegments; ++dropped) {
         std::vector<MemberFold> folds;
         std::map<std::string_view, std::size_t> positions;
         for (const std::uint32_t member : members) {
-            const auto [entry, isNew] = positions.try_emplace(nameStem(lanes.members[member], dropped), folds.size());
+            const auto [entry, isNew] =
+                positions.try_emplace(memberNameStem(lanes.members[member], dropped), folds.size());
             if (isNew) {
                 folds.emplace_back().stem = entry->first;
             }
@@ -130,12 +122,11 @@ MemberFolds memberFolds(const TimelineSnapshot& timeline) {
             members.push_back(member);
         }
     }
-    const std::size_t crowd = largestCrowd(lanes, members).members;
-    if (crowd <= kMaxUnfoldedMembers) {
+    if (members.size() <= kMaxUnfoldedMembers) {
         return {};
     }
     std::ranges::stable_sort(members, {}, [&lanes](std::uint32_t one) { return lifeOf(lanes.members[one]).fromMs; });
-    const std::size_t minSize = std::max(kMinFoldSize, crowd / kMaxFoldsAtOnce);
+    const std::size_t minSize = std::max(kMinFoldSize, largestCrowd(lanes, members).members / kMaxFoldsAtOnce);
     MemberFolds folds{.list = foldsByStem(lanes, members, minSize), .prefix = {}};
     if (!folds.list.empty()) {
         folds.prefix = sharedSegments(folds.list);
@@ -144,6 +135,12 @@ MemberFolds memberFolds(const TimelineSnapshot& timeline) {
         if (auto byEvent = foldsByEvent(timeline, members, minSize); byEvent.size() > folds.list.size()) {
             folds.list = std::move(byEvent);
         }
+    }
+    const auto isPresent = [&](std::uint32_t member) { return !hasLeft(lanes.members[member], timeline); };
+    if (std::cmp_less_equal(std::ranges::count_if(members, isPresent), kMaxUnfoldedMembers)) {
+        std::ranges::copy_if(members, std::back_inserter(folds.ownRows), isPresent);
+        std::ranges::for_each(folds.list, [&](MemberFold& fold) { std::erase_if(fold.byJoin, isPresent); });
+        std::erase_if(folds.list, [](const MemberFold& fold) { return fold.byJoin.empty(); });
     }
     for (MemberFold& fold : folds.list) {
         orderLines(fold, timeline);

@@ -7,8 +7,8 @@
 
 namespace brokerscope {
 
-// A group that never had more members at one time is drawn with a colour for each.
-inline constexpr std::size_t kMaxUnfoldedMembers = 8;
+// A group that has had no more members in all is drawn with a colour for each.
+inline constexpr std::size_t kMaxUnfoldedMembers = 6;
 
 // Members that came together, such as the pods of one replica set. Each has a line, and the lines change their order
 // at `splitMs`, when the fold is fullest. Both its arrival and its departure therefore look like a staircase.
@@ -22,8 +22,9 @@ struct MemberFold {
 };
 
 struct MemberFolds {
-    std::vector<MemberFold> list;  // by their first join
-    std::string prefix;            // that all names share, with its separator: "enricher-"
+    std::vector<MemberFold> list;             // by their first join
+    std::string prefix;                       // that all names share, with its separator: "enricher-"
+    std::vector<std::uint32_t> ownRows = {};  // the present members, which are in no fold if they are few
 };
 
 // By the stem of the members' names, or by the event that brought them if the names have a single stem or none. Empty

@@ -78,11 +78,6 @@ std::vector<PlacedLink> headingLinks(const TimelineScene& scene, const QRect& he
                          .text = scene.folded != nullptr ? QCoreApplication::translate("Timeline", "Colour by owner")
                                                          : QCoreApplication::translate("Timeline", "Fold members")});
     }
-    if (scene.folded == nullptr) {
-        links.push_back({.link = HeadingLink::RowPerMember,
-                         .text = scene.hasRowPerMember ? QCoreApplication::translate("Timeline", "Shared rows")
-                                                       : QCoreApplication::translate("Timeline", "One row each")});
-    }
     QRect room = scene.frame.nowCell(heading);
     for (PlacedLink& link : links) {
         link.rect = room;

@@ -14,7 +14,7 @@ void paintNowCell(QPainter& painter, const TimelineScene& scene, int number);
 void paintNowOfBand(QPainter& painter, const TimelineScene& scene);
 
 // What a click at that point of the members' heading switches.
-enum class HeadingLink : std::uint8_t { None, Colours, RowPerMember };
+enum class HeadingLink : std::uint8_t { None, Colours };
 HeadingLink headingLinkAt(const TimelineScene& scene, const QRect& heading, QPoint point);
 
 }  // namespace brokerscope

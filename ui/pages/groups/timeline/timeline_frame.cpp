@@ -75,13 +75,6 @@ std::optional<TimelineHit> hitTest(QPoint point, const TimelineFrame& frame, con
         return hit;
     }
     hit.row = layout.row(*number);
-    if (x >= 0 && hit.row->kind == LaneKind::Member) {
-        const auto& row = layout.membersBeside(*hit.row);
-        const auto later = std::partition_point(row.begin() + 1, row.end(), [&](std::uint32_t member) {
-            return scale.pixelOf(lifeOf(lanes.timeline()->lanes.members[member]).fromMs) <= x;
-        });
-        hit.row->index = *(later - 1);
-    }
     if (x >= 0) {
         hitLane(hit, *hit.row, x, scale, lanes);
     }

@@ -84,7 +84,6 @@ void TimelineLanes::setTimeline(SharedTimeline timeline) {
     m_hasSigns = false;
     m_partitionOrder.clear();
     m_tasks = m_timeline != nullptr ? lanesOfTasks(*m_timeline) : decltype(m_tasks)();
-    m_memberRows.reset();
     m_names.clear();
     m_histories.clear();
     m_owned.reset();
@@ -100,7 +99,6 @@ bool TimelineLanes::update(SharedTimeline timeline) {
         isSameTail(timeline->lanes.partitions, m_timeline->lanes.partitions)) {
         return false;
     }
-    m_memberRows.reset();
     std::erase_if(m_tracks, [&](const auto& entry) { return !isSameLane(rowOf(entry.first), *timeline); });
     const bool sameSigns = isSameTail(m_timeline->lanes.marks, timeline->lanes.marks) &&
                            isSameTail(m_timeline->violations, timeline->violations) &&
@@ -242,28 +240,6 @@ TimelineLanes::Rows TimelineLanes::memberOrder(std::int64_t fromMs, std::int64_t
         return intervals.empty() || intervals.front().span.fromMs > toMs || intervals.back().span.toMs < fromMs;
     });
     return order;
-}
-
-MemberRows TimelineLanes::memberRows(std::int64_t fromMs, std::int64_t toMs) {
-    if (m_timeline == nullptr) {
-        return {};
-    }
-    const auto& members = m_timeline->lanes.members;
-    if (!m_memberRows) {
-        m_memberRows = sharedMemberRows(members, m_tints.of(m_timeline));
-    }
-    MemberRows rows;
-    for (const Rows& row : *m_memberRows) {
-        auto first = std::ranges::partition_point(row, [&](auto one) { return lifeOf(members[one]).toMs < fromMs; });
-        const auto end =
-            std::ranges::partition_point(row, [&](auto one) { return lifeOf(members[one]).fromMs <= toMs; });
-        if (first < end) {
-            rows.emplace_back(first, end);
-        } else if (!hasLeft(members[row.back()], *m_timeline)) {
-            rows.push_back({row.back()});
-        }
-    }
-    return rows;
 }
 
 const QString& TimelineLanes::memberName(MemberIndex member) {

@@ -60,8 +60,6 @@ public:
 
     // Members in the order of their appearance: those that were in the group at some time of [fromMs, toMs].
     Rows memberOrder(std::int64_t fromMs = 0, std::int64_t toMs = kStillGoing) const;
-    // The same members in the rows of sharedMemberRows(), so that they keep their order while the view moves.
-    MemberRows memberRows(std::int64_t fromMs, std::int64_t toMs);
     const NameElider& elider() { return m_elider.of(m_timeline); }
     const QString& memberName(MemberIndex member);  // shortMemberName()
     QString memberSuffix(MemberIndex member);       // "·49a5"; the whole name where it has none
@@ -95,7 +93,6 @@ private:
     bool m_hasSigns = false;
     Rows m_partitionOrder;
     std::map<TaskId, Rows> m_tasks;
-    std::optional<MemberRows> m_memberRows;
     MemberTintCache m_tints;
     std::set<std::uint32_t> m_rowsWithCommits;  // partitions, of a group without members
     GroupNames m_elider;

@@ -42,7 +42,7 @@ void paintLegend(QPainter& painter, const TimelineScene& scene) {
     const auto bar = [&](const QColor& colour, Certainty certainty) {
         return [&, colour, certainty](const QRect& rect) { paintBar(painter, rect, colour, certainty, palette); };
     };
-    add(QT_TRANSLATE_NOOP("Timeline", "not read"), bar(palette.error, Certainty::Observed));
+    add(QT_TRANSLATE_NOOP("Timeline", "not consumed"), bar(palette.error, Certainty::Observed));
     add(QT_TRANSLATE_NOOP("Timeline", "short or planned pause"), bar(pauseColour(palette), Certainty::Observed));
     if (scene.folded != nullptr) {
         add(QT_TRANSLATE_NOOP("Timeline", "read"), bar(readColour(palette), Certainty::Observed));

@@ -104,7 +104,7 @@ void paintUnreadRow(const TimeAxis& axis, const TimelineScene& scene) {
     bold.setBold(true);
     painter.setFont(bold);
     painter.setPen(scene.palette.text);
-    painter.drawText(name, Qt::AlignLeft | Qt::AlignVCenter, QCoreApplication::translate("Timeline", "Not read"));
+    painter.drawText(name, Qt::AlignLeft | Qt::AlignVCenter, QCoreApplication::translate("Timeline", "Not consumed"));
 }
 
 }  // namespace

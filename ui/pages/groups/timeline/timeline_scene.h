@@ -51,13 +51,12 @@ struct TimelineScene {
     std::int64_t nowMs = 0;                         // what is still going ends here
     MemberIndex pointedMember = MemberIndex::None;  // the partitions of the others are pale
     bool hasFocus = false;
-    bool hasRowPerMember = false;
     const LaneStatuses* statuses = nullptr;  // null: there is no Now column
     const FoldedRows* folded = nullptr;      // null: colour shows the owner
     bool mayFold = false;                    // the group is large
     std::string_view namePrefix = {};        // that the names of members leave out
-    std::span<const EventSentence> events = {};
-    std::span<const EventSentence> brokerEvents = {};
+    std::span<const InvestigationEvent> events = {};
+    std::span<const InvestigationEvent> brokerEvents = {};
 };
 
 // The full colour of a member's fold. The scene is folded.

@@ -88,7 +88,7 @@ void TimelineView::setWords(TimelineWords words) {
     viewport()->update();
 }
 
-void TimelineView::setEvents(std::vector<EventSentence> events) {
+void TimelineView::setEvents(std::vector<InvestigationEvent> events) {
     m_events = std::move(events);
     viewport()->update();
 }
@@ -104,7 +104,7 @@ void TimelineView::selectEvent(std::int64_t fromMs, std::int64_t toMs) {
     viewport()->update();
 }
 
-void TimelineView::setBrokerEvents(std::vector<EventSentence> events) {
+void TimelineView::setBrokerEvents(std::vector<InvestigationEvent> events) {
     m_brokerEvents = std::move(events);
     updateSizes();
 }
@@ -149,10 +149,8 @@ void TimelineView::orderPartitionRows() {
 
 void TimelineView::layOutRows() {
     const bool areMany = m_lanes.timeline() != nullptr && m_lanes.timeline()->lanes.members.size() > kFewMembers;
-    if (folded() == nullptr && m_hasRowPerMember) {
+    if (folded() == nullptr) {
         m_layout.setMembers(areMany ? m_lanes.memberOrder(scale().fromMs(), scale().toMs()) : m_lanes.memberOrder());
-    } else if (folded() == nullptr) {
-        m_layout.setMemberRows(m_lanes.memberRows(scale().fromMs(), scale().toMs()));
     }
     updateSizes();
 }
@@ -166,11 +164,6 @@ void TimelineView::setColourByOwner(bool isOn) {
     updateLayout();
 }
 
-void TimelineView::setRowPerMember(bool isOn) {
-    m_hasRowPerMember = isOn;
-    layOutRows();
-}
-
 void TimelineView::setLegendVisible(bool isVisible) {
     m_hasLegend = isVisible;
     updateSizes();
@@ -179,8 +172,7 @@ void TimelineView::setLegendVisible(bool isVisible) {
 // Returns the height of the rows at their full size.
 int TimelineView::fitSections(int height) {
     m_layout.setList({});
-    LaneCounts counts{.maySqueezeMembers = !m_hasRowPerMember,
-                      .mayBeBand = !m_partitionsTouched || !m_layout.arePartitionsOpen()};
+    LaneCounts counts{.mayBeBand = !m_partitionsTouched || !m_layout.arePartitionsOpen()};
     counts.members = m_layout.areMembersOpen() ? static_cast<int>(m_layout.members().size()) : 0;
     if (shown() != nullptr && m_layout.arePartitionsOpen()) {
         counts.partitions = static_cast<int>(m_layout.partitions().size());
@@ -248,7 +240,7 @@ std::optional<TimelineHit> TimelineView::hitAt(QPoint point) {
     return hit;
 }
 
-const EventSentence* TimelineView::eventAt(QPoint point) const {
+const InvestigationEvent* TimelineView::eventAt(QPoint point) const {
     return flagAt(layOutFlags(m_events, frame(), scale(), nowMs()), frame(), point);
 }
 
@@ -411,7 +403,6 @@ TimelineScene TimelineView::scene(const TimelineFrame& frame) {
             .nowMs = nowMs(),
             .pointedMember = pointed,
             .hasFocus = hasFocus(),
-            .hasRowPerMember = m_hasRowPerMember || folded() != nullptr,
             .statuses = m_statuses.get(),
             .folded = folded(),
             .mayFold = !m_folds.isEmpty(),
@@ -436,8 +427,8 @@ QString TimelineView::toolTipAt(QPoint point) {
     if (frame().brokers().contains(point)) {
         return brokerEventsAt(m_brokerEvents, scale(), point.x() - frame().gutter);
     }
-    if (const EventSentence* event = eventAt(point)) {
-        return QString::fromStdString(event->message);
+    if (const InvestigationEvent* event = eventAt(point)) {
+        return QString::fromStdString(eventMessage(*event, shown().get()));
     }
     const auto hit = hitAt(point);
     return hit && m_words.toolTip && m_lanes.timeline() != nullptr ? m_words.toolTip(*hit) : QString();
@@ -476,10 +467,8 @@ void TimelineView::clickAt(QPoint point) {
     const HeadingLink link = headingLinkAt(scene(now), rowRect({LaneKind::MembersHeading, 0}) & now.rows(), point);
     if (link == HeadingLink::Colours) {
         setColourByOwner(!m_isColouredByOwner);
-    } else if (link == HeadingLink::RowPerMember) {
-        setRowPerMember(!m_hasRowPerMember);
-    } else if (const EventSentence* flag = eventAt(point)) {
-        const EventSentence event = *flag;  // a receiver may replace the events
+    } else if (const InvestigationEvent* flag = eventAt(point)) {
+        const InvestigationEvent event = *flag;  // a receiver may replace the events
         selectEvent(event.fromMs, event.toMs);
         Q_EMIT eventClicked(event);
     } else if (const auto hit = hitAt(point)) {
@@ -557,7 +546,6 @@ bool TimelineView::runKey(const QKeyEvent& event) {
          {Qt::Key_N, [&] { goToRebalance(shift ? -1 : 1); }},
          {Qt::Key_P, [&] { goToRebalance(-1); }},
          {Qt::Key_C, [&] { setColourByOwner(folded() != nullptr); }},
-         {Qt::Key_R, [&] { setRowPerMember(!m_hasRowPerMember); }},
          {Qt::Key_Return, [&] { Q_EMIT evidenceWanted(); }},
          {Qt::Key_Enter, [&] { Q_EMIT evidenceWanted(); }},
          {Qt::Key_Space,

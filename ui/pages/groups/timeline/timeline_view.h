@@ -19,7 +19,7 @@ class PointerWatch;
 //   click   selects a row, a moment and the rebalance that led to it; a flag reports its event; a heading, or the name
 //           of a fold or topic, opens and closes
 //   keys    Up, Down, PgUp and PgDn choose a row, n and p (Shift+n) the next and previous rebalance, Enter opens the
-//           evidence, Space opens and closes, c colours by owner, r gives each member a row of its own
+//           evidence, Space opens and closes, c colours by owner
 //
 // It has frames of its own only during a rebalance or when it is zoomed in. GUI thread.
 class TimelineView : public TimeView {
@@ -36,15 +36,15 @@ public:
     void refresh(const SharedTimeline& timeline, std::int64_t endMs, Statuses statuses = {});
     void setWords(TimelineWords words);
     // The group's events, newest first. Those with a caption get a flag. setTimeline() clears them.
-    void setEvents(std::vector<EventSentence> events);
+    void setEvents(std::vector<InvestigationEvent> events);
     // The latest reading, which adds stuck and silent partitions to those not read. setTimeline() clears it.
     void setLag(const GroupLag& lag);
     // They get a row while there are any.
-    void setBrokerEvents(std::vector<EventSentence> events);
-    const std::vector<EventSentence>& brokerEvents() const { return m_brokerEvents; }
+    void setBrokerEvents(std::vector<InvestigationEvent> events);
+    const std::vector<InvestigationEvent>& brokerEvents() const { return m_brokerEvents; }
 
     const SharedTimeline& shown() const { return m_lanes.timeline(); }
-    const std::vector<EventSentence>& events() const { return m_events; }
+    const std::vector<InvestigationEvent>& events() const { return m_events; }
     const GroupLag& lag() const { return m_unread.lag(); }
     const UnreadTrack& unread() const { return m_unread.track(); }  // a timeline is shown
     const FoldedRows* folded() const;                               // null: colour shows the owner
@@ -60,8 +60,6 @@ public:
 
     void setPartitionsOpen(bool open);
     void setColourByOwner(bool isOn);  // a small group always is
-    void setRowPerMember(bool isOn);
-    bool hasRowPerMember() const { return m_hasRowPerMember; }
     void setLegendVisible(bool isVisible);
     // 0: none. Comes into view.
     void selectRebalance(std::uint32_t number);
@@ -78,7 +76,7 @@ public:
 Q_SIGNALS:
     void selectionChanged(const brokerscope::TimelineSelection& selection);
     void evidenceWanted();
-    void eventClicked(const brokerscope::EventSentence& event);  // its flag
+    void eventClicked(const brokerscope::InvestigationEvent& event);  // its flag
 
 protected:
     TimelineFrame frame() const override;
@@ -92,7 +90,7 @@ protected:
 
 private:
     TimelineScene scene(const TimelineFrame& frame);
-    const EventSentence* eventAt(QPoint point) const;
+    const InvestigationEvent* eventAt(QPoint point) const;
     std::optional<int> rowNumberOf(LaneRow row) const;
     std::optional<TimelineHit> hitAt(QPoint point);
     void updateLayout(bool mayHoldFolds = false);
@@ -115,12 +113,11 @@ private:
     TimelineWords m_words;
     Statuses m_statuses;
     TimelineSelection m_selection;
-    std::vector<EventSentence> m_events;
-    std::vector<EventSentence> m_brokerEvents;
+    std::vector<InvestigationEvent> m_events;
+    std::vector<InvestigationEvent> m_brokerEvents;
     TimePeriod m_selectedEvent;
     MemberIndex m_pointedMember = MemberIndex::None;
     int m_fullHeight = 0;
-    bool m_hasRowPerMember = false;
     bool m_isColouredByOwner = false;
     bool m_areFoldsHeld = false;  // while the pointer is on them, they get no new rows
     bool m_hasLegend = false;

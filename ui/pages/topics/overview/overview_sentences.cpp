@@ -34,10 +34,11 @@ public:
         addBackwardCommits();
         addDeletedTopics();
         if (m_sentences.empty()) {
-            const QString found = answer(TopicQuestion::MissingTopics).isKnown && m_survey.answers.topicsCaveat.empty()
-                                      ? tr("No blocked groups, resets, backward commits or offsets of deleted topics.")
-                                      : tr("No blocked groups, resets or backward commits. Not all topics could be "
-                                           "checked for deletion.");
+            const QString found =
+                answer(TopicQuestion::MissingTopics).isKnown && m_survey.answers.topicsCaveat.empty()
+                    ? tr("No overdue transactions, resets, backward commits or offsets of deleted topics.")
+                    : tr("No overdue transactions, resets or backward commits. Not all topics could be "
+                         "checked for deletion.");
             m_sentences.push_back({StatusKind::Ok, found});
         }
         addRemovals();

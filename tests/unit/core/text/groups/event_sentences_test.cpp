@@ -1,7 +1,9 @@
 #include "core/text/groups/event_sentences.h"
 
+#include "core/investigation/events/cluster_events.h"
 #include "core/text/groups/event_summary.h"
 #include "core/text/groups/html_report.h"
+#include "tests/support/concluded_events.h"
 #include "tests/unit/core/groups/sources/committing_group.h"
 
 #include <gmock/gmock.h>
@@ -50,7 +52,7 @@ protected:
             add(startsFirst ? end : GroupReason::Joined, startsFirst ? old : members + old);
         }
     }
-    std::vector<std::string> texts(std::string EventSentence::*text = &EventSentence::message) const {
+    std::vector<std::string> texts(std::string InvestigationEvent::*text = &InvestigationEvent::message) const {
         std::vector<std::string> all;
         std::ranges::transform(groupEvents(TimelineSnapshot(m_timeline), {}), std::back_inserter(all), text);
         return all;
@@ -77,8 +79,9 @@ TEST_F(EventSentences, DeploymentsThatFollowEachOtherAtOnceStayApart) {
         deploy(4, startsFirst);
         deploy(4, startsFirst, 4, GroupReason::SessionTimeout);
         deploy(4, startsFirst, 8);
-        EXPECT_THAT(texts(&EventSentence::caption), ElementsAre("Deployment", "Deployment, timeouts", "Deployment"));
-        EXPECT_EQ(texts(&EventSentence::summary).at(1), "4 replaced; the old members timed out");
+        EXPECT_THAT(texts(&InvestigationEvent::caption),
+                    ElementsAre("Deployment", "Deployment, timeouts", "Deployment"));
+        EXPECT_EQ(texts(&InvestigationEvent::summary).at(1), "4 members replaced");
     }
 }
 
@@ -86,7 +89,7 @@ TEST_F(EventSentences, AnEventIsComparedWithThePreviousAndTheLastHarmlessOne) {
     deploy(2, true);
     deploy(2, true, 2, GroupReason::SessionTimeout);
     deploy(2, true, 4, GroupReason::SessionTimeout);
-    const std::vector<EventSentence> events = groupEvents(m_timeline, {});
+    const std::vector<InvestigationEvent> events = groupEvents(m_timeline, {});
     ASSERT_EQ(events.size(), 3U);
     EXPECT_EQ(events[0].previous.value_or(ComparedEvent()).fromMs, events[1].fromMs);
     EXPECT_EQ(events[0].lastHarmless.value_or(ComparedEvent()).fromMs, events[2].fromMs);
@@ -104,7 +107,7 @@ TEST_F(EventSentences, AFailureAfterADeploymentIsAnEventOfItsOwn) {
 
 TEST_F(EventSentences, UnknownDeparturesDoNotReassure) {
     deploy(3, true, 0, GroupReason::Unknown);
-    EXPECT_THAT(texts(&EventSentence::summary), ElementsAre("3 replaced; the old members left or timed out"));
+    EXPECT_THAT(texts(), ElementsAre(HasSubstr("; the old members left or timed out")));
     EXPECT_FALSE(groupEvents(m_timeline, {}).front().cost.longestMs.isKnown());
 }
 
@@ -122,7 +125,7 @@ TEST_F(EventSentences, ScalingUpAndDownIsNoDeployment) {
         add(reason, 1);
         add(reason, 2);
     }
-    EXPECT_THAT(texts(&EventSentence::summary), ElementsAre("2 left in 2 rebalances", "2 joined in 2 rebalances"));
+    EXPECT_THAT(texts(&InvestigationEvent::summary), ElementsAre("2 members left", "2 members joined"));
 }
 
 TEST_F(EventSentences, NamesStayTextInTheSummary) {
@@ -150,7 +153,7 @@ TEST(BackwardCommits, OneJustAfterACoordinatorMovedIsNotCalledAReset) {
     group.mark(10'000, LaneMark::Kind::CoordinatorMoved);
     group.mark(14'000, LaneMark::Kind::OffsetReset);
     group.mark(90'000, LaneMark::Kind::OffsetReset);
-    const std::vector<EventSentence> events = groupEvents(*group.until(100'000), {});
+    const std::vector<InvestigationEvent> events = groupEvents(*group.until(100'000), {});
     EXPECT_THAT(events.at(0).message, HasSubstr("Offsets were reset"));
     EXPECT_THAT(events.at(1).message, HasSubstr("just after the coordinator moved"));
     EXPECT_TRUE(events.at(1).isRoutine);
@@ -184,12 +187,15 @@ TEST_F(EventSentences, ASummaryOfPartOfAnEventSaysThatItsCostIsWhole) {
 }
 
 TEST(CoordinatorMoves, ThoseOfSeveralGroupsAreOneEventUnlessAnOutageHasThem) {
-    std::vector<EventSentence> moves;
+    std::map<std::string, std::shared_ptr<const ConcludedEvents>> moves;
     for (const std::int64_t timeMs : {100'000, 101'000, 104'000, 200'000, 300'000, 302'000}) {
-        moves.push_back({.fromMs = timeMs, .message = {}, .isCoordinatorMove = true, .group = std::to_string(timeMs)});
+        moves[std::to_string(timeMs)] = std::make_shared<const ConcludedEvents>(
+            1, InvestigationEvent{.fromMs = timeMs, .toMs = timeMs, .isCoordinatorMove = true});
     }
-    std::vector<EventSentence> brokers{{.fromMs = 305'000, .toMs = 340'000, .message = "Broker 3 was away."}};
-    addCoordinatorMoves(brokers, moves);
+    const auto outage = std::make_shared<Finding>();
+    outage->code = "BROKER_UNRESPONSIVE";
+    outage->episodes = {{.fromMs = 305'000, .toMs = 340'000}};
+    const ConcludedEvents brokers = concludeClusterEvents(std::vector<SharedFinding>{outage}, moves);
     ASSERT_EQ(brokers.size(), 2U);
     EXPECT_EQ(brokers[1].caption, "3 groups got a new coordinator");
     EXPECT_EQ(brokers[1].fromMs, 100'000);
@@ -202,7 +208,7 @@ TEST(AllGroupsInAReport, ItBeginsWithTheSummaryAndOnlyNamesQuietGroups) {
     group.draft().group = "reset";
     group.mark(90'000, LaneMark::Kind::OffsetReset);
     const std::string html =
-        htmlReport({.source = "a.bsrec", .findings = {}, .timelines = {quiet, group.until(100'000)}});
+        htmlWithEvents({.source = "a.bsrec", .findings = {}, .timelines = {quiet, group.until(100'000)}});
     EXPECT_LT(html.find("Offsets were reset"), html.find("No findings"));
     EXPECT_THAT(html, HasSubstr("No event or finding in 1 group, as far as observed: g."));
     EXPECT_THAT(html, Not(HasSubstr("<h2>Group g</h2>")));
@@ -220,7 +226,7 @@ TEST(AllGroupsInAReport, BrokersAndGroupsShareAnAxisAndNamesStayText) {
     outage.subject.broker = 3;
     outage.episodes = {{.fromMs = CommittingGroup::kStartMs + 20'000, .toMs = CommittingGroup::kStartMs + 50'000}};
     const std::string html =
-        htmlReport({.source = "a.bsrec", .findings = {outage}, .timelines = {first, group.until(100'000)}});
+        htmlWithEvents({.source = "a.bsrec", .findings = {outage}, .timelines = {first, group.until(100'000)}});
     EXPECT_THAT(html,
                 HasSubstr(R"(<i class="away" style="left:20.0%;width:30.0%" title="Broker 3 was away for 30 s">)"));
     EXPECT_THAT(html, HasSubstr(R"(<i class="stalled" style="left:50.0%;width:45.0%">)"));

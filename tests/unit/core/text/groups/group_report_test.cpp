@@ -2,6 +2,7 @@
 
 #include "core/groups/group_timeline.h"
 #include "core/text/groups/group_report_json.h"
+#include "tests/support/concluded_events.h"
 
 #include <gtest/gtest.h>
 
@@ -104,7 +105,7 @@ TEST(GroupReport, TheStoryOfARebalance) {
   Trigger            i-1 joined
   Started            10:41:07.200
   Duration           2.0 s
-  Not read           1 partition paused, for 1.9 s [1.9 partition-seconds]
+  Not consumed       1 partition paused, for 1.9 s [total pause 1.9 s]
   Epoch              2 → 3
   Slowest member     c-a, revocation for 1.7 s
   Evidence           __consumer_offsets-32 @ 5
@@ -134,22 +135,23 @@ TEST(GroupReport, ManyMovedPartitionsAreCut) {
     const std::string text = rebalanceText(sample.facts(), sample.rebalances[0]);
     EXPECT_NE(text.find("  and 9992 more\n"), std::string::npos);
     EXPECT_LT(text.size(), 1000u);
-    const std::string printed = timelineJson(sample.facts());
+    const std::string printed = timelineJson(sample.facts(), groupEvents(sample.facts()));
     EXPECT_GT(printed.size(), 10'000u * 50);
 }
 
 TEST(GroupReport, TheWholeTimeline) {
     const Sample sample;
-    const std::string report = timelineReport(sample.facts());
+    const std::string report = timelineReport(sample.facts(), groupEvents(sample.facts()));
     EXPECT_EQ(report.substr(0, report.find("\nRebalances")),
               "Group g (consumer), 10:41:07.000 to 10:41:14.000\n\nEvents, newest first: 1\n"
-              "  10:41:07.200 i-1 joined. That took 2 rebalances. 1 partition paused, for at least 1.9 s.\n"
-              "               Cost: ≥ 1.9 partition-seconds, longest pause ≥ 1.9 s, 2 rebalances.\n"
+              "  10:41:07.200 Start: c-a joined\n"
+              "               i-1 joined. That took 2 rebalances. 1 partition paused, for at least 1.9 s.\n"
+              "               Total pause ≥ 1.9 s.\n"
               "\nMembers: 2\n  a c-a /10.0.0.1: 10:41:07.000 to "
               "now\n  b i-1 /10.0.0.2 instance i-1: history dropped\n");
     EXPECT_EQ(
         report.substr(report.find("\nPartitions")),
-        "\nPartitions not read at times: ≥ 1 of 1\n         ≥ 1.9 s  orders-3\n\nViolations: 1\n  10:41:07.010 "
+        "\nPartitions not consumed at times: ≥ 1 of 1\n         ≥ 1.9 s  orders-3\n\nViolations: 1\n  10:41:07.010 "
         "oneOwner: orders-3: a, b\n\nObservation gaps: 1\n  10:41:12.000 to 10:41:13.000, source describe and all "
         "others: lost\n\nDropped to save memory: 4 intervals, 0 "
         "rebalances\n");
@@ -160,13 +162,13 @@ TEST(GroupReport, WhatNobodySawIsNoUnownedTime) {
     Sample sample;
     sample.lanes.blind.push_back(
         {span(400, 2000, Certainty::Blind), EventSource::Offsets, true, "records are missing"});
-    const std::string report = timelineReport(sample.facts());
+    const std::string report = timelineReport(sample.facts(), groupEvents(sample.facts()));
     EXPECT_NE(report.find("        ≥ 100 ms  orders-3\n"), std::string::npos) << report;
 }
 
 TEST(GroupReport, RebalanceAsJson) {
     const Sample sample;
-    const std::string printed = timelineJson(sample.facts());
+    const std::string printed = timelineJson(sample.facts(), groupEvents(sample.facts()));
     const std::string first =
         R"({"from":"2026-11-30T10:41:07.200Z","to":"2026-11-30T10:41:09.216Z","certainty":"observed","number":1,)"
         R"("why":"joined","words":"b joined from /10.0.0.2","durationMs":2016,"mode":null,)"
@@ -183,7 +185,7 @@ TEST(GroupReport, RebalanceAsJson) {
 
 TEST(GroupReport, TimelineAsJson) {
     const Sample sample;
-    const std::string printed = timelineJson(sample.facts());
+    const std::string printed = timelineJson(sample.facts(), groupEvents(sample.facts()));
     for (const std::string_view part :
          {R"({"group":"g","type":"consumer","from":"2026-11-30T10:41:07.000Z","to":"2026-11-30T10:41:14.000Z",)",
           R"("states":[{"from":"2026-11-30T10:41:07.000Z","to":null,"certainty":"observed","state":"Stable","epoch":3,)"
@@ -262,7 +264,7 @@ TEST(GroupReport, BesideAssignmentsThatCannotBeReadMoreMayHaveMoved) {
     sample.rebalances.change(0).hasRawAssignments = true;
     const std::string text = rebalanceText(sample.facts(), sample.rebalances[0]);
     EXPECT_NE(text.find("at least 1 moved: assignments cannot be decoded\n"), std::string::npos);
-    EXPECT_NE(timelineJson(sample.facts()).find(R"("undecoded":)"), std::string::npos);
+    EXPECT_NE(timelineJson(sample.facts(), groupEvents(sample.facts())).find(R"("undecoded":)"), std::string::npos);
 }
 
 }  // namespace

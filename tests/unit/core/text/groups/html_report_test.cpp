@@ -1,6 +1,7 @@
 #include "core/text/groups/html_report.h"
 
 #include "core/text/groups/finding_text.h"
+#include "tests/support/concluded_events.h"
 #include "tests/unit/core/groups/sources/known_rebalances.h"
 
 #include <gmock/gmock.h>
@@ -39,8 +40,8 @@ TEST_F(HtmlReportTest, ShowsSourceNoticesFindingsAndGroupsInThatOrder) {
     effect.code = "REBALANCE_STORM";
     effect.effectOf = finding.code;
     effect.certainty = Certainty::Inferred;
-    const std::string html =
-        htmlReport({"a.pcap", {finding, effect}, {nullptr, shared()}, {"2 packets are missing"}, {{"g", {1, 2, 3}}}});
+    const std::string html = htmlWithEvents(
+        {"a.pcap", {finding, effect}, {nullptr, shared()}, {"2 packets are missing"}, {{"g", {1, 2, 3}}}});
     std::size_t at = 0;
     for (const char* part :
          {"<h1>a.pcap</h1>",
@@ -72,7 +73,7 @@ TEST_F(HtmlReportTest, ShowsSourceNoticesFindingsAndGroupsInThatOrder) {
 }
 
 TEST_F(HtmlReportTest, SaysThatThereAreNoFindings) {
-    EXPECT_THAT(htmlReport({"a.pcap", {}, {}}), HasSubstr("No findings"));
+    EXPECT_THAT(htmlWithEvents({"a.pcap", {}, {}}), HasSubstr("No findings"));
 }
 
 TEST_F(HtmlReportTest, ForeignTextStaysText) {
@@ -86,7 +87,7 @@ TEST_F(HtmlReportTest, ForeignTextStaysText) {
         RebalanceTrigger& trigger = timeline.rebalances.change(1).triggers.front();
         trigger.words = "joined: " + text;
         trigger.evidence.line = std::make_shared<const LogPlace>(LogPlace{text, 1});
-        return htmlReport({text, {finding}, {shared()}, {text}});
+        return htmlWithEvents({text, {finding}, {shared()}, {text}});
     };
     const std::string plain = reportWith("PLAIN");
     const std::string hostile = reportWith("\"></title><script>&lt;{}\x1b\xff\n");
@@ -104,7 +105,7 @@ TEST_F(HtmlReportTest, OfManyGroupsThoseWithFindingsComeFirst) {
         report.timelines.push_back(shared());
     }
     report.findings[0].subject.group = "g4999";
-    const std::string html = htmlReport(report);
+    const std::string html = htmlWithEvents(report);
     EXPECT_EQ(html.find("<h2>Group "), html.find("<h2>Group g4999<"));
     EXPECT_EQ(count(html, "<h2>Group "), 200U);
     EXPECT_THAT(html, HasSubstr("Groups left out: 4800 of 5000."));
@@ -118,7 +119,7 @@ TEST_F(HtmlReportTest, OfManyRebalancesTheLatestAreShown) {
     }
     timeline.rebalances.changeBack().triggers.resize(100, rebalance.triggers[0]);
     timeline.rebalances.changeBack().moved.resize(1'000, rebalance.moved[0]);
-    const std::string html = htmlReport({"a.pcap", {}, {calm, shared()}});
+    const std::string html = htmlWithEvents({"a.pcap", {}, {calm, shared()}});
     EXPECT_EQ(count(html, "<details>"), 2'000U);
     for (const char* part :
          {"Earlier rebalances left out: 8004.", "<td>10000</td>", "<dd>and 79 more<", "<dd>and 980 more<"}) {

@@ -1,6 +1,7 @@
 #include "core/text/groups/group_event_json.h"
 #include "core/text/groups/group_report.h"
 #include "core/text/groups/group_report_json.h"
+#include "tests/support/concluded_events.h"
 #include "tests/unit/core/groups/sources/known_rebalances.h"
 
 #include <gmock/gmock.h>
@@ -12,17 +13,19 @@ namespace {
 
 std::string reportOf(const std::vector<GroupEvent>& events) {
     const GroupTimeline timeline = timelineOf(events);
-    return timelineReport(*timeline.snapshot());
+    return timelineReport(*timeline.snapshot(), groupEvents(*timeline.snapshot()));
 }
 
 TEST(KnownRebalanceReports, E10OnTheWire) {
     EXPECT_EQ(reportOf(classicOnTheWire()), R"(Group g (classic), 03:01:40.000 to 03:02:10.000
 
 Events, newest first: 2
-  03:02:00.000 Both members left. The group became empty. All 6 partitions paused, for up to 2.6 s.
-               Cost: 7.8 partition-seconds, longest pause 2.6 s, 2 rebalances.
-  03:01:40.000 2 members joined. That took 2 rebalances. All 6 partitions paused, for up to 32 ms.
-               Cost: 0.2 partition-seconds, longest pause 32 ms, 2 rebalances.
+  03:02:00.000 Stop: 2 members left
+               Both members left. The group became empty. 6 partitions paused, for at least 2.6 s.
+               Total pause ≥ 7.8 s.
+  03:01:40.000 Start: 2 members joined
+               2 members joined. That took 2 rebalances. All 6 partitions paused, for up to 32 ms.
+               Total pause 189 ms.
 
 Members: 2
   A h-consumer-A : 03:01:40.000 to 03:02:10.000
@@ -44,7 +47,7 @@ Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:01:49.500
   Duration           2.5 s
-  Not read           All 6 partitions paused, for up to 32 ms [0.2 partition-seconds]
+  Not consumed       All 6 partitions paused, for up to 32 ms [total pause 189 ms]
   Generation         1 → 2
   Protocol           Eager (all partitions revoked)
   Slowest member     h-consumer-A, awaiting notice (next heartbeat) for 2.5 s
@@ -60,7 +63,7 @@ Rebalance 3
   Trigger            h-consumer-B left
   Started            03:02:00.000
   Duration           2.6 s
-  Not read           All 6 partitions paused, for up to 2.6 s [7.8 partition-seconds]
+  Not consumed       All 6 partitions paused, for up to 2.6 s [total pause 7.8 s]
   Generation         2 → 3
   Protocol           Eager (all partitions revoked)
   Slowest member     h-consumer-A, awaiting notice (next heartbeat) for 2.5 s
@@ -82,7 +85,7 @@ Rebalance 4
   Moves              6 moved
                      h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
-Partitions not read at times: 6 of 6
+Partitions not consumed at times: 6 of 6
            2.6 s  orders-3
            2.6 s  orders-4
            2.6 s  orders-5
@@ -96,10 +99,12 @@ TEST(KnownRebalanceReports, E10InRecords) {
     EXPECT_EQ(reportOf(classicInRecords()), R"(Group g (classic), 03:01:40.000 to 03:02:10.001
 
 Events, newest first: 2
-  03:02:02.595 Both members left or timed out. The group became empty. 3 partitions paused, for at least 3 ms.
-               Cost: ≥ 0 partition-seconds, longest pause ≥ 3 ms, 2 rebalances.
-  03:01:43.000 2 members joined. That took 2 rebalances. 6 partitions paused, for at least 16 ms.
-               Cost: ≥ 0 partition-seconds, longest pause ≥ 16 ms, 2 rebalances.
+  03:02:02.595 Stop: 2 members left or timed out
+               Both members left or timed out. The group became empty. 3 partitions paused, for at least 3 ms.
+               Total pause ≥ 9 ms.
+  03:01:43.000 Start: 2 members joined
+               2 members joined. That took 2 rebalances. 6 partitions paused, for at least 16 ms.
+               Total pause ≥ 96 ms.
 
 Members: 2
   A h-consumer-A : 03:01:43.010 to 03:02:10.001
@@ -119,7 +124,7 @@ Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:01:52.034
   Duration           at least 16 ms
-  Not read           6 partitions paused, for at least 16 ms [≥ 0 partition-seconds]
+  Not consumed       6 partitions paused, for at least 16 ms [total pause ≥ 96 ms]
   Generation         1 → 2
   Protocol           Eager (all partitions revoked)
   Evidence           __consumer_offsets-18 @ 3
@@ -129,7 +134,7 @@ Rebalance 3
   Trigger            h-consumer-B left or timed out
   Started            03:02:02.595
   Duration           at least 3 ms
-  Not read           3 partitions paused, for at least 3 ms [≥ 0 partition-seconds]
+  Not consumed       3 partitions paused, for at least 3 ms [total pause ≥ 9 ms]
   Generation         2 → 3
   Protocol           Eager (all partitions revoked)
   Evidence           __consumer_offsets-18 @ 4
@@ -145,7 +150,7 @@ Rebalance 4
   Moves              6 moved
                      h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
-Partitions not read at times: ≥ 6 of 6
+Partitions not consumed at times: ≥ 6 of 6
          ≥ 19 ms  orders-0
          ≥ 19 ms  orders-1
          ≥ 19 ms  orders-2
@@ -159,10 +164,12 @@ TEST(KnownRebalanceReports, E11) {
     EXPECT_EQ(reportOf(consumerInRecords()), R"(Group g (consumer), 03:01:40.000 to 03:02:30.000
 
 Events, newest first: 2
-  03:02:20.000 Both members left or timed out. The group became empty. Up to 6 partitions paused, for at most 14 s.
-               Cost: ≤ 100 partition-seconds, longest pause ≤ 14 s, 2 rebalances.
-  03:01:40.000 2 members joined. That took 2 rebalances. 3 partitions paused, for up to 5.1 s.
-               Cost: 16 partition-seconds, longest pause 5.1 s, 2 rebalances.
+  03:02:20.000 Stop: 2 members left or timed out
+               Both members left or timed out. The group became empty. 3 partitions paused, for at least 300 ms.
+               Total pause ≥ 900 ms.
+  03:01:40.000 Start: 2 members joined
+               2 members joined. That took 2 rebalances. 3 partitions paused, for up to 5.1 s.
+               Total pause 16 s.
 
 Members: 2
   A h-consumer-A : 03:01:40.000 to 03:02:30.000
@@ -184,7 +191,7 @@ Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:02:00.000
   Duration           6.6 s
-  Not read           3 partitions paused, for up to 5.1 s [16 partition-seconds]
+  Not consumed       3 partitions paused, for up to 5.1 s [total pause 16 s]
   Epoch              2 → 3
   Slowest member     h-consumer-A, revocation for 5.0 s
   Evidence           __consumer_offsets-18 @ 2
@@ -198,7 +205,7 @@ Rebalance 3
   Trigger            h-consumer-B left or timed out
   Started            03:02:20.000
   Duration           300 ms
-  Not read           3 partitions paused, for at most 14 s [≤ 41 partition-seconds]
+  Not consumed       3 partitions paused, for at most 14 s [total pause ≤ 41 s]
   Epoch              3 → 4
   Slowest member     h-consumer-A, awaiting assignment for 0 ms
   Evidence           __consumer_offsets-18 @ 7
@@ -216,7 +223,7 @@ Rebalance 4
   Moves              6 moved
                      h-consumer-A → unassigned: orders-0, orders-1, orders-2, orders-3, orders-4, orders-5
 
-Partitions not read at times: ≤ 6 of 6
+Partitions not consumed at times: ≤ 6 of 6
           ≤ 29 s  orders-3
           ≤ 29 s  orders-4
           ≤ 29 s  orders-5
@@ -234,7 +241,7 @@ Rebalance 2
   Trigger            h-consumer-B joined
   Started            03:02:00.000
   Duration           12 s
-  Not read           3 partitions paused, for up to 10 s [30 partition-seconds]
+  Not consumed       3 partitions paused, for up to 10 s [total pause 30 s]
   Epoch              2 → 3
   Slowest member     h-consumer-B, awaiting assignment for 5.1 s
   Evidence           __consumer_offsets-18 @ 2
@@ -245,7 +252,7 @@ Rebalance 2
   Moves              3 moved
                      h-consumer-A → h-consumer-B: orders-3, orders-4, orders-5, unassigned for 5.1 s
 )"));
-    EXPECT_THAT(report, ::testing::HasSubstr("not read at times: ≤ 6 of 6\n          ≤ 29 s  orders-3\n"));
+    EXPECT_THAT(report, ::testing::HasSubstr("not consumed at times: ≤ 6 of 6\n          ≤ 29 s  orders-3\n"));
     EXPECT_THAT(report, ::testing::Not(::testing::HasSubstr("Violations")));
 }
 

@@ -1,4 +1,5 @@
 #include "core/exchange/brokers/cluster_snapshot.h"
+#include "core/investigation/event_analysis.h"
 #include "core/investigation/investigation_snapshot.h"
 #include "ui/pages/cluster/attention_items.h"
 
@@ -53,17 +54,19 @@ TEST_F(NeedsAttention, ListsTheWorstFirstAndLeavesOutEffects) {
     stuck.severity = Severity::Error;
     stuck.subject.group = "billing";
     stuck.title = "Stuck";
-    Finding loop = stuck;
-    loop.title = "Restart loop";
+    stuck.isOngoing = true;
     stuck.blockingRecords = {{"a", 0, 7}};
-    Finding effect = loop;
+    Finding effect = stuck;
+    effect.subject.group.reset();
     effect.title = "Session timeout";
     effect.effectOf = "BROKER_OUTAGE";
-    m_groups.findings = std::make_shared<std::vector<Finding>>(std::vector{effect, loop, stuck});
+    m_groups.findings = std::make_shared<std::vector<Finding>>(std::vector{effect, stuck});
+    m_groups.groups = std::make_shared<std::vector<GroupListing>>(1, GroupListing{"billing", {}});
+    EventAnalysis().concludeAll(m_groups);
     expectLines({"Broker 2 | Has replicas, but is missing from Metadata", "orders | 1 partition without a leader",
-                 "billing | Stuck at a-0 @ 7 · Restart loop", "a | 1 partition under-replicated",
+                 "billing | Stuck: a-0 at offset 7", "a | 1 partition under-replicated",
                  "b | 1 partition under-replicated", "c | 1 partition under-replicated",
-                 "2 more topics | 2 partitions under-replicated"});
+                 "2 more topics | 2 partitions under-replicated", "Groups | State or lag not known for 1 group"});
 }
 
 }  // namespace

@@ -73,10 +73,10 @@ TEST_F(AllGroups, TheWorstComeFirstAndTheFilterApplies) {
 }
 
 TEST_F(AllGroups, ItsEventsLeaveOutRoutineRebalances) {
-    const std::vector<EventSentence>& events = m_page.allGroups().events().events();
+    const std::vector<InvestigationEvent>& events = m_page.allGroups().events().events();
     ASSERT_EQ(events.size(), 1U);
     EXPECT_EQ(events[0].group, "payments");
-    EXPECT_THAT(events[0].message, ::testing::StartsWith("app-4 timed out."));
+    EXPECT_THAT(events[0].title(), ::testing::EndsWith("app-4"));
 }
 
 TEST_F(AllGroups, AClickAndTheKeyboardAskForAGroup) {

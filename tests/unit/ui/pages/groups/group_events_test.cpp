@@ -1,12 +1,13 @@
 #include "ui/pages/groups/group_events.h"
 
+#include "core/investigation/event_analysis.h"
 #include "tests/unit/ui/pages/groups/story_feed.h"
 #include "ui/pages/groups/details/event_details.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/models/short_names.h"
+#include "ui/parts/finding_links.h"
 
 #include <QAbstractItemModelTester>
 #include <QClipboard>
@@ -15,6 +16,7 @@
 #include <QScrollBar>
 #include <QTableView>
 #include <QTest>
+#include <QTextBrowser>
 #include <QTreeView>
 #include <gmock/gmock.h>
 
@@ -47,14 +49,15 @@ protected:
         ASSERT_TRUE(QTest::qWaitForWindowActive(&m_page));
         m_page.setFeed(&m_feed);
         m_feed.list({stories::listingOf("payments", GroupType::Consumer, "Stable", 3)});
-        m_feed.next.findings = std::make_shared<const std::vector<Finding>>(1, warningAt("TIMEOUT", kTimeoutMs));
+        m_feed.next.findings =
+            std::make_shared<const std::vector<Finding>>(1, warningAt("SESSION_TIMEOUT", kTimeoutMs));
         m_feed.tell("payments", stories::paymentsStory());
         m_feed.finish();
         ASSERT_FALSE(m_events.events().empty());
     }
     void TearDown() override { m_page.setFeed(nullptr); }
 
-    EventSentence timeout() const { return m_events.events().back(); }
+    InvestigationEvent timeout() const { return m_events.events().back(); }
     std::string details() const { return m_page.details().plainText().toStdString(); }
     std::string cell(int row, int column) const {
         return m_table.model()->index(row, column).data().toString().toStdString();
@@ -73,12 +76,13 @@ protected:
 };
 
 TEST_F(EventsOfGroup, AFlagSelectsItsRowAndTheDetailsHaveItsCostAdviceAndTimeouts) {
-    const EventSentence event = timeout();
+    const InvestigationEvent event = timeout();
     Q_EMIT m_page.timeline().eventClicked(event);
     ASSERT_NE(m_events.selectedRow(), nullptr);
     EXPECT_EQ(m_events.selectedRow()->event->fromMs, event.fromMs);
-    EXPECT_THAT(details(), StartsWith(event.headline + '\n' + event.cause));
-    EXPECT_THAT(details(), HasSubstr("Advice for TIMEOUT.\nSession timeout"));
+    EXPECT_THAT(details(), StartsWith("Session timeout: app-4\napp-4 timed out"));
+    EXPECT_THAT(details(), ::testing::EndsWith("Advice for SESSION_TIMEOUT.\n▸ Session timeout\n▸ Failed members (1)"));
+    Q_EMIT m_page.details().findChild<QTextBrowser*>()->anchorClicked(QUrl(QStringLiteral("fold:2")));
     EXPECT_THAT(details(), ::testing::EndsWith("app-4 timed out\n"));
     EXPECT_TRUE(
         m_table.currentIndex().siblingAtColumn(EventModel::PauseColumn).data(EventModel::kWarningRole).toBool());
@@ -122,8 +126,9 @@ TEST_F(EventsOfGroup, ARangeHasTheSameFigures) {
     m_page.groupEvents().select(timeout());
     m_page.timeline().setChosenRange({.selected = TimePeriod{timeout().fromMs, timeout().toMs}});
     EXPECT_EQ(m_events.selectedRow(), nullptr);
-    EXPECT_THAT(details(), HasSubstr("Partition-seconds"));
-    EXPECT_EQ(m_page.groupEvents().selectedRange().value_or(EventSentence()).cost.longestMs, timeout().cost.longestMs);
+    EXPECT_THAT(details(), HasSubstr("Total pause"));
+    EXPECT_EQ(m_page.groupEvents().selectedRange().value_or(InvestigationEvent()).cost.longestMs,
+              timeout().cost.longestMs);
     EXPECT_NE(button(QStringLiteral("Copy summary")), nullptr);
 }
 
@@ -142,17 +147,14 @@ TEST_F(EventsOfGroup, AllGroupsNamesTheGroupAndHasASummary) {
     EXPECT_THAT(QGuiApplication::clipboard()->text().toStdString(), HasSubstr(", payments"));
 }
 
-TEST_F(EventsOfGroup, FindingsAreNewestFirstAndMoveNothing) {
-    QCoreApplication::processEvents();
-    const QPoint place = m_page.timeline().mapToGlobal(QPoint());
-    Finding reset = warningAt("RESET", kTimeoutMs + 60'000);
-    reset.title = "Offsets reset";
-    reset.message = "Offsets were reset";
-    m_page.findings().setFindings({warningAt("TIMEOUT", kTimeoutMs), reset});
-    QCoreApplication::sendPostedEvents();
-    EXPECT_THAT(m_page.findings().item(0)->text().toStdString(), ::testing::EndsWith(", over · Offsets were reset"));
-    EXPECT_THAT(m_page.findings().item(1)->text().toStdString(), HasSubstr("· Session timeout: app-4"));
-    EXPECT_EQ(m_page.timeline().mapToGlobal(QPoint()), place);
+TEST_F(EventsOfGroup, WithoutASelectionTheDetailsHaveTheOngoingEventOrElseTheNewest) {
+    EXPECT_THAT(details(), StartsWith(m_events.events().front().title()));
+    Finding failing = warningAt("REQUEST_FAILING", stories::kZero);
+    failing.title = "Request failing";
+    failing.isOngoing = true;
+    m_feed.next.findings = std::make_shared<const std::vector<Finding>>(1, failing);
+    m_feed.publish();
+    EXPECT_THAT(details(), StartsWith("Request failing"));
 }
 
 TEST_F(EventsOfGroup, AButtonKeepsItsMeaningWhileItIsPointedAt) {
@@ -160,7 +162,8 @@ TEST_F(EventsOfGroup, AButtonKeepsItsMeaningWhileItIsPointedAt) {
     const auto stuckAt = [](std::int64_t offset) {
         Finding finding = warningAt("CONSUMER_STUCK", kTimeoutMs);
         finding.blockingRecords = {{.topic = "orders", .partition = 0, .offset = offset}};
-        return GroupDetails::Subject{.findings = {finding}};
+        return GroupDetails::Subject{.presentEvent =
+                                         InvestigationEvent{.findings = {std::make_shared<const Finding>(finding)}}};
     };
     shown.setSubject(stuckAt(7));
     ASSERT_NE(button(QStringLiteral("Open in Topics")), nullptr);
@@ -199,9 +202,10 @@ TEST_F(EventsOfGroup, AGroupThatWasResetIsListedUnderEarlier) {
     mark.timeMs = stories::kZero;
     timeline.lanes.marks.push_back(mark);
     snapshot.timelines.push_back(std::make_shared<const TimelineSnapshot>(timeline));
+    EventAnalysis().concludeAll(snapshot);
     const GroupHealth health = assessGroups(snapshot, stories::kZero + 240'000).back();
     EXPECT_EQ(health.section(), GroupHealth::Section::Earlier);
-    EXPECT_EQ(healthSummary(health).toStdString(), "offsets reset, 4 min ago");
+    EXPECT_EQ(healthSummary(health).toStdString(), "Offsets reset · 4 min ago");
 }
 
 TEST(SelectedGroup, StaysInViewWhenItMovesUnderAFoldedHeading) {
@@ -242,18 +246,6 @@ TEST(EventsTable, ANewEventKeepsTheSelectionAndTheFirstVisibleRow) {
     ASSERT_NE(events.selectedRow(), nullptr);
     EXPECT_EQ(events.selectedRow()->event->message, "20");
     EXPECT_EQ(events.table().verticalScrollBar()->value(), 11);
-}
-
-TEST(FindingOfEvent, ItOverlapsTheEventAndIsOfItsKind) {
-    Finding stuck = warningAt("CONSUMER_STUCK", 1'000);
-    stuck.blockingRecords = {{.topic = "orders", .partition = 0, .offset = 7}};
-    const std::vector findings{warningAt("EARLIER", 500), stuck, warningAt("TIMEOUT", 1'500)};
-    EventSentence event{.fromMs = 1'000, .toMs = 2'000, .message = {}, .severity = Severity::Warning};
-    EXPECT_EQ(findingOfEvent(event, findings), &findings[2]);
-    event.blockingRecord = stuck.blockingRecords.front();
-    EXPECT_EQ(findingOfEvent(event, findings), &findings[1]);
-    event.severity = Severity::Note;
-    EXPECT_EQ(findingOfEvent(event, findings), nullptr);
 }
 
 TEST(ShortNamesOfMembers, OnlyMembersLoseTheirCommonPrefix) {

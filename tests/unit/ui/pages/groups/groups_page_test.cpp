@@ -16,7 +16,6 @@
 #include "ui/models/base/roles.h"
 #include "ui/models/message/open_document.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/details/what_if_panel.h"
 #include "ui/pages/groups/group_picker.h"
@@ -25,9 +24,11 @@
 #include "ui/pages/groups/models/group_timelines.h"
 #include "ui/pages/groups/models/lag_model.h"
 #include "ui/pages/groups/models/members_model.h"
+#include "ui/pages/groups/overview/event_table.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
 #include "ui/pages/groups/timeline_export.h"
 #include "ui/pages/groups/timeline_tips.h"
+#include "ui/parts/finding_links.h"
 #include "ui/parts/group_words.h"
 #include "ui/style/application_style.h"
 #include "ui/widgets/elided_label.h"
@@ -412,29 +413,27 @@ TEST_F(GroupsOfFiles, theirLivesAreTold) {
     page.setFeed(nullptr);
 }
 
-TEST_F(GroupsPageTest, selectingAFindingSelectsItsMomentAndMember) {
+TEST_F(GroupsPageTest, selectingAnEventSelectsItsCulprit) {
     testing::FileFeed feed({BROKERSCOPE_SOURCE_DIR "/tests/kafka/data/groups/classic-range.pcap"});
     page.setFeed(&feed);
-    GroupFindingsList& list = page.findings();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return !feed.isReading() && list.count() == 1; }, 60'000));
-    EXPECT_THAT(list.item(0)->text().toStdString(), ::testing::ContainsRegex(" · Session timeout: b timed out"));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return feed.snapshot().isFinished; }, 60'000));
+    const ConcludedEvents events = page.events().allEvents();
+    const auto timeout = std::ranges::find(events, Severity::Warning, &InvestigationEvent::severity);
+    ASSERT_NE(timeout, events.end());
+    page.groupEvents().select(*timeout);
     EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("session.timeout.ms"));
-    list.setCurrentRow(0);
     const TimelineSelection selection = page.timeline().selection();
     ASSERT_TRUE(selection.row);
     const MemberLane& member = page.timeline().shown()->lanes.members[selection.row->index];
     EXPECT_EQ(member.clientId, "b");
-    EXPECT_EQ(selection.timeMs, member.intervals.back().span.toMs);
-    EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("Not read"));
     page.setFeed(nullptr);
-    EXPECT_EQ(list.count(), 0);
 }
 
 TEST_F(GroupsPageTest, theFindingsOfAGroupsFetchesAreListedToo) {
     testing::FileFeed feed({BROKERSCOPE_SOURCE_DIR "/tests/proxy/scenarios/problem-stuck-offset.bsrec.zst"});
     page.setFeed(&feed);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return page.findings().count() == 1; }, 60'000));
-    EXPECT_THAT(page.findings().item(0)->text().toStdString(), HasSubstr("at offset 7"));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return page.details().finding().code == "CONSUMER_STUCK"; }, 60'000));
+    EXPECT_THAT(page.details().plainText().toStdString(), HasSubstr("at offset 7"));
     page.setFeed(nullptr);
 }
 

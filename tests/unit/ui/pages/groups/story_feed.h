@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/groups/lag/lag_episodes.h"
+#include "core/investigation/event_analysis.h"
 #include "tests/unit/core/groups/sources/known_rebalances.h"
 #include "tests/unit/ui/models/reading.h"
 #include "ui/parts/investigation_feed.h"
@@ -53,6 +54,7 @@ public:
         for (const auto& [group, timeline] : timelines.timelines()) {
             next.timelines.push_back(timeline.snapshot());
         }
+        m_events.concludeAll(next);
         const auto snapshot = std::make_shared<const InvestigationSnapshot>(next);
         next.newLags.clear();
         setSnapshot(snapshot);
@@ -63,6 +65,9 @@ public:
     std::int64_t now = kZero;
     int starts = 0;
     std::vector<std::string> watched;
+
+private:
+    EventAnalysis m_events;
 };
 
 inline GroupListing listingOf(std::string group, GroupType type, std::string state, std::int32_t members,

@@ -1,11 +1,11 @@
 #include "tests/unit/ui/pages/groups/story_feed.h"
 #include "ui/charts/line_chart.h"
 #include "ui/pages/groups/details/group_details.h"
-#include "ui/pages/groups/details/group_findings_list.h"
 #include "ui/pages/groups/details/group_now.h"
 #include "ui/pages/groups/details/group_tables.h"
 #include "ui/pages/groups/groups_page.h"
 #include "ui/pages/groups/timeline/timeline_view.h"
+#include "ui/parts/finding_links.h"
 
 #include <QScrollBar>
 #include <QTabBar>
@@ -55,6 +55,7 @@ protected:
         Finding finding;
         finding.code = "CONSUMER_STUCK";
         finding.subject = {.group = "app", .topic = "orders"};
+        finding.title = "Consumer stuck";
         finding.advice = "Check the log.";
         finding.timeMs = m_feed.now;
         finding.blockingRecords = {{"orders", kStuck, 7}};
@@ -107,21 +108,20 @@ TEST_F(StuckGroup, DetailsHaveTheAdviceAndTheRecordAsPlainText) {
     EXPECT_THAT(m_page.details().plainText().toStdString(), ::testing::StartsWith("c-1 on host4"));
 }
 
-TEST_F(StuckGroup, OneClickOrEnterTwiceOpensTheRecord) {
-    GroupFindingsList& findings = m_page.findings();
-    std::vector<FindingLinks::Link> opened;
-    QObject::connect(&findings.links(), &FindingLinks::clicked, &m_page,
-                     [&opened](auto link) { opened.push_back(link); });
+TEST_F(StuckGroup, EnterTwiceOpensTheRecord) {
+    std::vector<TopicRecordPlace> opened;
+    QObject::connect(&m_page.details(), &GroupDetails::recordWanted, &m_page,
+                     [&opened](const auto& record) { opened.push_back(record); });
     QTest::keyClick(&m_page.list(), Qt::Key_Return);
     QTest::keyClick(m_page.focusWidget(), Qt::Key_Return);
-    QTest::mouseClick(findings.viewport(), Qt::LeftButton, {}, {findings.width() - 40, 10});
-    EXPECT_EQ(opened, std::vector(2, FindingLinks::Link::Record));
+    EXPECT_EQ(opened, (std::vector<TopicRecordPlace>{{"orders", kStuck, 7}}));
 }
 
 TEST_F(StuckGroup, OfSeveralRecordsEnterLeadsToTheWorst) {
-    Finding finding = m_page.findings().selected();
+    Finding finding = m_page.details().finding();
     finding.blockingRecords.insert(finding.blockingRecords.begin(), {"orders", 0, 7});
-    m_page.findings().setFindings({finding});
+    m_feed.next.findings = std::make_shared<const std::vector<Finding>>(1, finding);
+    m_feed.publish();
     QTest::keyClick(&m_page.list(), Qt::Key_Return);
     int opened = -1;
     QObject::connect(&m_page.details(), &GroupDetails::recordWanted, &m_page,

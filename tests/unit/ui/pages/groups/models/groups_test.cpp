@@ -1,7 +1,7 @@
 #include "tests/unit/ui/models/model_text.h"
 
-#include "core/text/groups/event_sentences.h"
 #include "core/text/groups/group_report.h"
+#include "tests/support/concluded_events.h"
 #include "tests/unit/core/groups/sources/known_rebalances.h"
 #include "tests/unit/ui/models/fetched_records.h"
 #include "ui/pages/groups/models/assignment_model.h"
@@ -49,19 +49,20 @@ protected:
 
 TEST_F(GroupListModelTest, groupsThatNeedAttentionComeFirstAndUnknownIsNotHealthy) {
     const auto stable = [](const char* name) { return listing(name, GroupType::Classic, "Stable", 3); };
-    model.setGroups({{stable("a")},
-                     {stable("b"), LagState::Ok, 200},
-                     {listing("c", GroupType::Classic, "Empty", 0), LagState::Inactive},
-                     {.listing = stable("d"), .verdict = LagState::Ok, .rebalanceIntervalMs = 18'000},
-                     {stable("e"), LagState::Stuck, 370'000},
-                     {stable("f"), LagState::Ok, 200, 180'000}});
+    model.setGroups(
+        {{stable("a")},
+         {stable("b"), LagState::Ok, 200},
+         {listing("c", GroupType::Classic, "Empty", 0), LagState::Inactive},
+         {.listing = stable("d"), .verdict = LagState::Ok, .event = InvestigationEvent{.caption = "Rebalance loop"}},
+         {stable("e"), LagState::Stuck, 370'000},
+         {stable("f"), LagState::Ok, 200, 180'000}});
     EXPECT_EQ(testing::modelText(filter),
               "All groups\nNow\n  e\n  d\nHealthy\n  b\n  f\nNo verdict\n  a\nEmpty\n  c\n");
     const auto summary = [this](const char* name) {
         return model.indexOf(name).data(GroupListModel::SummaryRole).toString().toStdString();
     };
     EXPECT_EQ(summary("b"), "3 members · up to date");
-    EXPECT_EQ(summary("d"), "rebalancing every 18 s");
+    EXPECT_EQ(summary("d"), "Rebalance loop");
     EXPECT_EQ(summary("e"), "stuck · 6 min behind");
     EXPECT_EQ(summary("f"), "3 members · as of 3 min ago");
 }
@@ -179,51 +180,6 @@ TEST(GroupTimelines, keepsTheLatestOfEachGroup) {
     EXPECT_NE(timelines.timeline("h")->lanes.states.back().span.toMs, kStillGoing);
     timelines.clear();
     EXPECT_EQ(timelines.timeline("g"), nullptr);
-}
-
-TEST(GroupTimelines, aFewRebalancesAreNoFlapping) {
-    GroupStory story(GroupType::Consumer);
-    story.at(kZero).group("Stable", 1, 1);
-    for (int i = 1; i <= 4; ++i) {
-        MemberStatus status;
-        status.memberId = "m" + std::to_string(i);
-        status.epoch = i + 1;
-        status.assigned = orders({i});
-        story.at(kZero + i * 60'000).member(status).group("Assigning", i + 1, i);
-        story.at(kZero + i * 60'000 + 500).group("Stable", i + 1, i + 1);
-    }
-    GroupTimelines timelines;
-    TimelineSet set;
-    set.append(story.events());
-    timelines.take(set.takeNews());
-    ASSERT_GE(timelines.timeline("g")->rebalances.size(), 4U);
-    EXPECT_FALSE(flappingIntervalMs(*timelines.timeline("g"), kZero + 300'000) > 0)
-        << "a few minutes of rebalances are a rolling restart";
-}
-
-TEST(GroupTimelines, flappingIsASustainedRateAndExpires) {
-    const auto timeline = std::make_shared<TimelineSnapshot>();
-    timeline->group = "g";
-    for (std::int64_t minute = 0; minute <= 10; ++minute) {
-        Rebalance one;
-        one.span.fromMs = kZero + minute * 60'000;
-        timeline->rebalances.push_back(one);
-    }
-    GroupTimelines timelines;
-    timelines.take({{timeline}, {}});
-    EXPECT_TRUE(flappingIntervalMs(*timelines.timeline("g"), kZero + 11 * 60'000) > 0);
-    EXPECT_FALSE(flappingIntervalMs(*timelines.timeline("g"), kZero + 13 * 60'000) > 0);
-}
-
-TEST(GroupTimelines, quickFlappingIsOverAfterAQuietMinute) {
-    TimelineSnapshot timeline;
-    for (std::int64_t second = 0; second <= 600; second += 3) {
-        Rebalance one;
-        one.span.fromMs = kZero + second * 1'000;
-        timeline.rebalances.push_back(one);
-    }
-    EXPECT_GT(flappingIntervalMs(timeline, kZero + 630'000), 0);
-    EXPECT_EQ(flappingIntervalMs(timeline, kZero + 670'000), -1);
 }
 
 class GroupTablesTest : public ::testing::Test {
@@ -346,7 +302,7 @@ TEST_F(GroupTablesTest, storySaysWhyWhatMovedAndHowLong) {
     const std::string text = told(story);
     EXPECT_FALSE(story.isRunning);
     EXPECT_THAT(text, HasSubstr("\nTrigger: h-consumer-B joined\nStarted: "));
-    EXPECT_THAT(text, HasSubstr("\nDuration: 6.6 s\nNot read: 3 partitions paused"));
+    EXPECT_THAT(text, HasSubstr("\nDuration: 6.6 s\nNot consumed: 3 partitions paused"));
     EXPECT_THAT(text, HasSubstr("\nEpoch: 2 → 3\nSlowest member: "));
     EXPECT_THAT(text, HasSubstr("\nEvidence: __consumer_offsets-18 @ "));
 }

@@ -11,7 +11,7 @@ namespace {
 
 class StarFolderTest : public ::testing::Test {
 protected:
-    static EventSentence resetAt(std::int64_t minute) {
+    static InvestigationEvent resetAt(std::int64_t minute) {
         const std::int64_t timeMs = 1'799'150'400'000 + (minute * 60'000);
         return {.fromMs = timeMs, .toMs = timeMs, .message = "Offsets were reset.", .kind = EventKind::Reset};
     }

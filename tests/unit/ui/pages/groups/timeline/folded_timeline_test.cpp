@@ -70,8 +70,10 @@ std::vector<std::size_t> foldSizes(const MemberFolds& folds) {
     return sizes;
 }
 
-TEST(MemberFolds, EightMembersAreNotFoldedHoweverOftenTheyAreReplaced) {
-    EXPECT_TRUE(memberFolds(*rollouts(8, 3)).list.empty());
+TEST(MemberFolds, FormerMembersAreFoldedOnceThereHaveBeenMoreThanSix) {
+    EXPECT_TRUE(memberFolds(*rollouts(3, 1)).list.empty());
+    EXPECT_THAT(foldSizes(memberFolds(*rollouts(4, 2))), ElementsAre(4, 4));
+    EXPECT_EQ(memberFolds(*rollouts(4, 2)).ownRows.size(), 4U);
     EXPECT_THAT(foldSizes(memberFolds(*rollouts(9, 1))), ElementsAre(9, 9));
 }
 
@@ -95,9 +97,9 @@ TEST(MemberFolds, NamesThatTellNothingAreFoldedByEvent) {
 }
 
 TEST(EventFlags, AWarningKeepsItsLabelAndTheOtherEventItsBar) {
-    const std::vector<EventSentence> events{
-        {.fromMs = 1000, .toMs = 1100, .message = {}, .caption = "Deployment"},
-        {.fromMs = 1200, .toMs = 1300, .message = {}, .severity = Severity::Warning, .caption = "Deployment, timeouts"},
+    const std::vector<InvestigationEvent> events{
+        {.fromMs = 1000, .toMs = 1100, .group = "g", .caption = "Deployment"},
+        {.fromMs = 1200, .toMs = 1300, .severity = Severity::Warning, .group = "g", .caption = "Deployment, timeouts"},
         {.fromMs = 1400, .toMs = 1500, .message = "It has no caption."}};
     const TimelineFrame frame{.size = {1000, 400}};
     TimeScale scale;
@@ -197,7 +199,7 @@ TEST_F(FoldedTimeline, ColourByOwnerIsALinkAndAKey) {
     const QRect heading = m_view.rowRect({.kind = LaneKind::MembersHeading, .index = 0});
     click({heading.right() - 30, heading.center().y()});
     EXPECT_EQ(m_view.folded(), nullptr);
-    EXPECT_EQ(m_view.rows().members().size(), 16U);
+    EXPECT_EQ(m_view.rows().members().size(), 48U);
     QTest::keyClick(&m_view, Qt::Key_C);
     EXPECT_NE(m_view.folded(), nullptr);
 }

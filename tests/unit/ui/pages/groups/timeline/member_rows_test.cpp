@@ -14,18 +14,7 @@ void addLife(SharedList<MemberLane>& members, const char* clientId, std::int64_t
     members.push_back(lane);
 }
 
-TEST(SharedMemberRows, ASuccessorTakesTheRowOfItsOwnClient) {
-    SharedList<MemberLane> members;
-    addLife(members, "a", 0, 10);
-    addLife(members, "b", 0, 12);
-    addLife(members, "a", 20);
-    addLife(members, "c", 21);
-    addLife(members, "d", 22);
-    members.push_back({});
-    EXPECT_EQ(sharedMemberRows(members), (MemberRows{{0, 2}, {1, 3}, {4}}));
-}
-
-TEST(MemberTints, AClientThatReturnsUnderItsOwnIdKeepsColourAndRow) {
+TEST(MemberTints, AClientThatReturnsUnderItsOwnIdKeepsItsColour) {
     TimelineSnapshot timeline;
     timeline.lastMs = 100;
     SharedList<MemberLane>& members = timeline.lanes.members;
@@ -41,15 +30,6 @@ TEST(MemberTints, AClientThatReturnsUnderItsOwnIdKeepsColourAndRow) {
     timeline.incidents.push_back({.timeMs = 60, .member = MemberIndex{3}, .silentSinceMs = 50});
     const std::vector<int> tints = memberTints(timeline);
     EXPECT_THAT(tints, ::testing::ElementsAre(0, 1, 2, 3, 0, 4, 3, 4));
-    EXPECT_THAT(sharedMemberRows(members, tints).front(), ::testing::ElementsAre(0, 4));
-}
-
-TEST(SharedMemberRows, ThereAreAsManyAsMembersAtOneTime) {
-    SharedList<MemberLane> members;
-    for (int join = 0; join < 5000; ++join) {
-        addLife(members, "app", join, join + 120);
-    }
-    EXPECT_EQ(sharedMemberRows(members).size(), 120U);
 }
 
 }  // namespace

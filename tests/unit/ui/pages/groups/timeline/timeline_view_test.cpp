@@ -75,7 +75,7 @@ TEST_F(TimelineViewTest, showsAllOfWhatHappened) {
     EXPECT_TRUE(view.rows().arePartitionsOpen());
 }
 
-TEST_F(TimelineViewTest, aClickInASharedRowSelectsTheMemberOfThatTime) {
+TEST_F(TimelineViewTest, aSuccessorHasARowOfItsOwn) {
     GroupStory story(GroupType::Consumer);
     story.at(kZero).group("Stable", 1, 1).member(has("A", 1, {0}));
     story.at(kZero + 10'000).gone("A");
@@ -83,12 +83,8 @@ TEST_F(TimelineViewTest, aClickInASharedRowSelectsTheMemberOfThatTime) {
     story.at(kZero + 30'000).group("Stable", 3, 3);
     view.setTimeline(timelineOf(story.events()).snapshot(), false);
     const LaneRow successor{LaneKind::Member, 1};
-    EXPECT_THAT(view.rows().members(), ::testing::ElementsAre(1));
-    click(at(successor, 5'000));
-    EXPECT_EQ(view.selection().row, (LaneRow{LaneKind::Member, 0}));
     click(at(successor, 20'000));
     EXPECT_EQ(view.selection().row, successor);
-    press(Qt::Key_R);
     EXPECT_THAT(view.rows().members(), ::testing::ElementsAre(0, 1));
 }
 
@@ -158,10 +154,14 @@ TEST_F(TimelineViewTest, clickChoosesRowMomentIntervalAndRebalance) {
 }
 
 TEST_F(TimelineViewTest, aClickOnAFlagReportsAndShadesItsEvent) {
-    view.setEvents({{.fromMs = kZero + 20'000, .toMs = kZero + 27'000, .message = "B joined.", .caption = "Scaling"}});
+    view.setEvents({{.fromMs = kZero + 20'000,
+                     .toMs = kZero + 27'000,
+                     .message = "B joined.",
+                     .group = "g",
+                     .caption = "Scaling"}});
     std::vector<std::string> clicked;
     QObject::connect(&view, &TimelineView::eventClicked, &view,
-                     [&clicked](const EventSentence& event) { clicked.push_back(event.message); });
+                     [&clicked](const InvestigationEvent& event) { clicked.push_back(event.message); });
     const QPoint below(view.xOf(kZero + 23'456), view.viewport()->height() - 5);
     const QColor unshaded = pixel(below);
     click({below.x(), rowHeight() * 3 / 2});
@@ -370,7 +370,7 @@ TEST_F(TimelineViewTest, aClassicGroupIsDrawnAsWell) {
     const GroupTimeline classic = timelineOf(classicOnTheWire());
     view.setTimeline(classic.snapshot(), false);
     view.setPartitionsOpen(true);
-    EXPECT_EQ(pixel(at(partition(0), 6'000)), memberColour(0));
+    EXPECT_EQ(pixel(at(partition(0), 6'000) + QPoint(0, 4)), memberColour(0)) << "below the owner's name";
     view.setTimeline(nullptr, false);
 }
 

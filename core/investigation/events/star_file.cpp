@@ -1,7 +1,6 @@
-#include "core/text/groups/star_file.h"
+#include "core/investigation/events/star_file.h"
 
-#include "core/text/groups/event_sentences.h"
-#include "core/text/groups/stored_events.h"
+#include "core/investigation/events/stored_events.h"
 #include "core/value/json_object.h"
 #include "core/value/json_reader_document.h"
 
@@ -19,18 +18,16 @@ constexpr std::int64_t kMaxStoredNumber = 253'402'300'799'999;  // the end of th
 template <typename Value>
 using StoredName = std::pair<std::string_view, Value>;
 
-constexpr auto kStoredTexts = std::to_array<StoredName<std::string EventSentence::*>>({
-    {"message", &EventSentence::message},
-    {"caption", &EventSentence::caption},
-    {"summary", &EventSentence::summary},
-    {"headline", &EventSentence::headline},
-    {"cause", &EventSentence::cause},
-    {"condition", &EventSentence::condition},
+constexpr auto kStoredTexts = std::to_array<StoredName<std::string InvestigationEvent::*>>({
+    {"message", &InvestigationEvent::message},
+    {"caption", &InvestigationEvent::caption},
+    {"summary", &InvestigationEvent::summary},
+    {"condition", &InvestigationEvent::condition},
 });
-constexpr auto kStoredFlags = std::to_array<StoredName<bool EventSentence::*>>({
-    {"routine", &EventSentence::isRoutine},
-    {"coordinatorMove", &EventSentence::isCoordinatorMove},
-    {"unfinished", &EventSentence::isUnfinished},
+constexpr auto kStoredFlags = std::to_array<StoredName<bool InvestigationEvent::*>>({
+    {"routine", &InvestigationEvent::isRoutine},
+    {"coordinatorMove", &InvestigationEvent::isCoordinatorMove},
+    {"unfinished", &InvestigationEvent::isUnfinished},
 });
 constexpr auto kStoredCosts = std::to_array<StoredName<Figure UnreadCost::*>>({
     {"partitions", &UnreadCost::partitions},
@@ -52,7 +49,7 @@ void addStoredFigure(JsonObject& object, std::string_view key, const Figure& fig
     }
 }
 
-void appendStoredEvent(std::string& out, const EventSentence& event) {
+void appendStoredEvent(std::string& out, const InvestigationEvent& event) {
     JsonObject object(out);
     object.add("fromMs", storableNumber(event.fromMs));
     object.add("toMs", storableNumber(event.toMs));
@@ -150,8 +147,8 @@ private:
     std::string& m_invalidKey;
 };
 
-EventSentence readStoredEvent(const StoredObject& object, const std::string& group) {
-    EventSentence event{.fromMs = object.number("fromMs"), .toMs = object.number("toMs"), .message = {}};
+InvestigationEvent readStoredEvent(const StoredObject& object, const std::string& group) {
+    InvestigationEvent event{.fromMs = object.number("fromMs"), .toMs = object.number("toMs"), .message = {}};
     object.require(event.fromMs <= event.toMs, "toMs");
     event.group = group;
     event.isStored = true;
@@ -195,7 +192,7 @@ std::string starFileText(const StarFile& file) {
     }
     text.pop_back();
     text += R"(,"events":[)";
-    for (const EventSentence& event : file.events) {
+    for (const InvestigationEvent& event : file.events) {
         std::string line = &event == &file.events.front() ? "\n" : ",\n";
         appendStoredEvent(line, event);
         if (text.size() + line.size() + kEnd.size() > kMaxStarFileBytes) {

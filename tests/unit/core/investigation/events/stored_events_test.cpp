@@ -1,7 +1,7 @@
-#include "core/text/groups/stored_events.h"
+#include "core/investigation/events/stored_events.h"
 
+#include "core/investigation/events/star_file.h"
 #include "core/text/groups/cost_text.h"
-#include "core/text/groups/star_file.h"
 
 #include <gmock/gmock.h>
 
@@ -16,30 +16,29 @@ Figure aboutFigure(std::int64_t value) {
 }
 
 // The times are seconds after noon.
-EventSentence deploymentAt(std::int64_t from, std::int64_t to, std::size_t rebalances = 17) {
+InvestigationEvent deploymentAt(std::int64_t from, std::int64_t to, std::size_t rebalances = 17) {
     return {.fromMs = kStoredNoonMs + (from * 1'000),
             .toMs = to == kStillGoing ? kStillGoing : kStoredNoonMs + (to * 1'000),
             .message = "16 members were replaced.",
             .group = "billing",
             .kind = EventKind::Deployment,
-            .firstRebalance = 3,
             .rebalances = rebalances,
             .cost = {.partitionMs = aboutFigure(1'000'000)}};
 }
 
-EventSentence episodeAt(std::int64_t from, std::int64_t to, const std::string& condition) {
-    EventSentence event = deploymentAt(from, to, 0);
+InvestigationEvent episodeAt(std::int64_t from, std::int64_t to, const std::string& condition) {
+    InvestigationEvent event = deploymentAt(from, to, 0);
     event.kind = EventKind::Other;
     event.condition = condition;
     return event;
 }
 
-StoredEvents storedEarlier(const std::vector<EventSentence>& events, std::int64_t lastSeen = 0) {
+StoredEvents storedEarlier(const std::vector<InvestigationEvent>& events, std::int64_t lastSeen = 0) {
     return {.events = storedForm(events, kStoredNoonMs + (lastSeen * 1'000))};
 }
 
 TEST(StoredEvents, TodaysDeploymentIsComparedWithLastWeeks) {
-    EventSentence today = deploymentAt(0, 70);
+    InvestigationEvent today = deploymentAt(0, 70);
     today.cost.partitionMs = aboutFigure(5'800'000);
     const auto events = withStoredEvents({today}, storedEarlier({deploymentAt(-kStoredWeekS, 70 - kStoredWeekS)}));
     ASSERT_EQ(events.size(), 2U);
@@ -48,7 +47,7 @@ TEST(StoredEvents, TodaysDeploymentIsComparedWithLastWeeks) {
 }
 
 TEST(StoredEvents, AnEventThatIsDerivedAgainReplacesItsRowAndKeepsItsPeakLag) {
-    EventSentence seen = deploymentAt(0, 70);
+    InvestigationEvent seen = deploymentAt(0, 70);
     seen.peakLag = aboutFigure(587);
     const auto events = withStoredEvents({deploymentAt(1, 71)}, storedEarlier({seen}));
     ASSERT_EQ(events.size(), 1U);
@@ -57,14 +56,14 @@ TEST(StoredEvents, AnEventThatIsDerivedAgainReplacesItsRowAndKeepsItsPeakLag) {
 }
 
 TEST(StoredEvents, AnEventThatIsDerivedFromLessKeepsItsExactCost) {
-    EventSentence fromRecords = deploymentAt(0, 70);
+    InvestigationEvent fromRecords = deploymentAt(0, 70);
     fromRecords.cost.partitionMs.bound = Figure::Bound::AtMost;
     EXPECT_THAT(withStoredEvents({fromRecords}, storedEarlier({deploymentAt(0, 70)})),
                 ::testing::ElementsAre(deploymentAt(0, 70)));
 }
 
 TEST(StoredEvents, TheDepartureThatBeganAnOutageDoesNotReplaceIt) {
-    EventSentence outage = episodeAt(0, kStillGoing, "unassigned");
+    InvestigationEvent outage = episodeAt(0, kStillGoing, "unassigned");
     outage.kind = EventKind::Outage;
     const StoredEvents stored = storedEarlier({outage}, 100);
     EXPECT_EQ(withStoredEvents({deploymentAt(0, 0, 1)}, stored).size(), 2U);
@@ -72,7 +71,7 @@ TEST(StoredEvents, TheDepartureThatBeganAnOutageDoesNotReplaceIt) {
 }
 
 TEST(StoredEvents, AnEventThatGrewReplacesItsRowEvenAsAnotherKind) {
-    EventSentence begun = deploymentAt(0, kStillGoing, 1);
+    InvestigationEvent begun = deploymentAt(0, kStillGoing, 1);
     begun.kind = EventKind::Scaling;
     EXPECT_THAT(withStoredEvents({deploymentAt(0, 70)}, storedEarlier({begun}, 5)),
                 ::testing::ElementsAre(deploymentAt(0, 70)));
@@ -109,7 +108,7 @@ TEST(StoredEvents, OnlyTheWatchThatRecordedAnOngoingEventWithdrawsIt) {
 }
 
 TEST(StoredEvents, TheLatest200AreStoredWithoutTransientOnes) {
-    std::vector<EventSentence> events;
+    std::vector<InvestigationEvent> events;
     for (std::int64_t start = 0; start <= 25'000; start += 100) {
         events.push_back(deploymentAt(start, start + 10));
     }
@@ -120,7 +119,7 @@ TEST(StoredEvents, TheLatest200AreStoredWithoutTransientOnes) {
 }
 
 TEST(StarFile, HasAllThatIsStoredOfAnEvent) {
-    EventSentence stuck = episodeAt(100, kStillGoing, "stuck");
+    InvestigationEvent stuck = episodeAt(100, kStillGoing, "stuck");
     stuck.summary = "\"<b>\n";
     stuck.blockingRecord = {.topic = "orders", .partition = 7, .offset = 83};
     const StarFile file{.address = "a:1",
@@ -131,7 +130,7 @@ TEST(StarFile, HasAllThatIsStoredOfAnEvent) {
 }
 
 TEST(StarFile, IsNeverWrittenLargerThanItCanBeRead) {
-    EventSentence event = deploymentAt(0, 70);
+    InvestigationEvent event = deploymentAt(0, 70);
     event.message.assign(kMaxStarFileBytes / 2, 'x');
     const auto file = parseStarFile(starFileText({.group = "billing", .events = {event, event}}));
     ASSERT_TRUE(file);

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/text/groups/event_sentence.h"
+#include "core/investigation/events/investigation_event.h"
 
 #include <string>
 #include <string_view>
@@ -20,8 +20,8 @@ inline constexpr std::size_t kMaxStarFileBytes = std::size_t{2} << 20U;
 struct StarFile {
     std::string address = {};  // the bootstrap servers; empty: those of the profile
     std::string group = {};
-    bool isStarred = false;                  // false: the star was removed, and the events may soon be deleted
-    std::vector<EventSentence> events = {};  // see storedForm()
+    bool isStarred = false;                       // false: the star was removed, and the events may soon be deleted
+    std::vector<InvestigationEvent> events = {};  // see storedForm()
 
     bool operator==(const StarFile&) const = default;
 };

@@ -1,7 +1,6 @@
-#include "core/text/groups/stored_events.h"
+#include "core/investigation/events/stored_events.h"
 
 #include "core/groups/events/undated_time.h"
-#include "core/text/groups/event_sentences.h"
 
 #include <algorithm>
 #include <numeric>
@@ -14,70 +13,71 @@ constexpr std::int64_t kSameMomentMs = 2'000;
 // Polls, records and readings of lag each date the ends of an event somewhat differently.
 constexpr std::int64_t kSameEdgeMs = 15'000;
 
-bool isInstant(const EventSentence& event) {
+bool isInstant(const InvestigationEvent& event) {
     return event.rebalances == 0 && event.fromMs == event.toMs && event.condition.empty();
 }
 
 // The kind of a run changes while it grows, and a stop is first known from the lag and then from the members.
-bool isOfSameSubject(const EventSentence& one, const EventSentence& other) {
+bool isOfSameSubject(const InvestigationEvent& one, const InvestigationEvent& other) {
     if (one.kind == EventKind::Other || other.kind == EventKind::Other) {
         return one.kind == other.kind && one.condition == other.condition && one.isRoutine == other.isRoutine;
     }
     return one.kind == other.kind || isInstant(one) == isInstant(other);
 }
 
-bool hasMiddleWithin(const EventSentence& event, const EventSentence& other) {
+bool hasMiddleWithin(const InvestigationEvent& event, const InvestigationEvent& other) {
     const std::int64_t middleMs = event.toMs == kStillGoing ? event.fromMs : std::midpoint(event.fromMs, event.toMs);
     return middleMs + kSameMomentMs >= other.fromMs && middleMs - kSameMomentMs <= other.toMs;
 }
 
-bool overlapsMostly(const EventSentence& one, const EventSentence& other) {
+bool overlapsMostly(const InvestigationEvent& one, const InvestigationEvent& other) {
     return hasMiddleWithin(one, other) || hasMiddleWithin(other, one);
 }
 
 // The departure of a group's last member is an event of its own, and not the outage that follows.
-bool isSameEvent(const EventSentence& stored, const EventSentence& live) {
+bool isSameEvent(const InvestigationEvent& stored, const InvestigationEvent& live) {
     const bool isLagAndRun = !stored.condition.empty() && live.rebalances > 0;
     return !live.isTransient && isOfSameSubject(stored, live) &&
            (isLagAndRun ? hasMiddleWithin(stored, live) : overlapsMostly(stored, live));
 }
 
-bool isSameRow(const EventSentence& one, const EventSentence& other) {
+bool isSameRow(const InvestigationEvent& one, const InvestigationEvent& other) {
     return one.fromMs == other.fromMs && one.toMs == other.toMs && one.kind == other.kind &&
            one.condition == other.condition;
 }
 
 // A recorded event that is merely gone has been evicted from the timeline, and stays stored.
-bool isWithdrawn(const EventSentence& event, const StoredEvents& stored, std::span<const EventSentence> live) {
-    const auto isSame = [&event](const EventSentence& other) { return isSameRow(event, other); };
+bool isWithdrawn(const InvestigationEvent& event, const StoredEvents& stored,
+                 std::span<const InvestigationEvent> live) {
+    const auto isSame = [&event](const InvestigationEvent& other) { return isSameRow(event, other); };
     if (std::ranges::none_of(stored.recorded, isSame) || std::ranges::any_of(live, isSame)) {
         return false;
     }
-    return event.isUnfinished || std::ranges::any_of(live, [&event](const EventSentence& other) {
+    return event.isUnfinished || std::ranges::any_of(live, [&event](const InvestigationEvent& other) {
                const bool mayAbsorb = other.kind != EventKind::Other || isOfSameSubject(event, other);
                return mayAbsorb && overlapsMostly(event, other);
            });
 }
 
 // Whether the live events are what compaction, a shorter history or the lack of lag has left of the stored one.
-bool knowsMoreThan(const EventSentence& stored, std::span<EventSentence* const> parts) {
+bool knowsMoreThan(const InvestigationEvent& stored, std::span<InvestigationEvent* const> parts) {
     const auto allParts = [parts](const auto& test) { return std::ranges::all_of(parts, test); };
     if (stored.isUnfinished ||
-        !allParts([&](const EventSentence* part) { return part->toMs <= stored.toMs + kSameEdgeMs; }) ||
-        !allParts([&](const EventSentence* part) { return part->fromMs >= stored.fromMs - kSameEdgeMs; })) {
+        !allParts([&](const InvestigationEvent* part) { return part->toMs <= stored.toMs + kSameEdgeMs; }) ||
+        !allParts([&](const InvestigationEvent* part) { return part->fromMs >= stored.fromMs - kSameEdgeMs; })) {
         return false;
     }
     std::size_t rebalances = 0;
-    for (const EventSentence* part : parts) {
+    for (const InvestigationEvent* part : parts) {
         rebalances += part->rebalances;
     }
-    const auto hasCost = [](const EventSentence& event) {
+    const auto hasCost = [](const InvestigationEvent& event) {
         return event.cost.partitionMs.bound == Figure::Bound::About;
     };
     return rebalances < stored.rebalances ||
-           allParts([&](const EventSentence* part) { return part->fromMs > stored.fromMs + kSameEdgeMs; }) ||
-           allParts([&](const EventSentence* part) { return part->severity < stored.severity; }) ||
-           (hasCost(stored) && allParts([&](const EventSentence* part) { return !hasCost(*part); }));
+           allParts([&](const InvestigationEvent* part) { return part->fromMs > stored.fromMs + kSameEdgeMs; }) ||
+           allParts([&](const InvestigationEvent* part) { return part->severity < stored.severity; }) ||
+           (hasCost(stored) && allParts([&](const InvestigationEvent* part) { return !hasCost(*part); }));
 }
 
 Figure lowerBoundOf(const Figure& one, const Figure& other = {}) {
@@ -90,7 +90,7 @@ Figure lowerBoundOf(const Figure& one, const Figure& other = {}) {
     return highest;
 }
 
-void raiseToLowerBounds(EventSentence& event, const EventSentence& other) {
+void raiseToLowerBounds(InvestigationEvent& event, const InvestigationEvent& other) {
     event.cost.partitions = lowerBoundOf(event.cost.partitions, other.cost.partitions);
     event.cost.longestMs = lowerBoundOf(event.cost.longestMs, other.cost.longestMs);
     event.cost.partitionMs = lowerBoundOf(event.cost.partitionMs, other.cost.partitionMs);
@@ -98,7 +98,7 @@ void raiseToLowerBounds(EventSentence& event, const EventSentence& other) {
 }
 
 // Only the watch that saw an event knows its peak lag, and a start before the history.
-void inheritFromStored(EventSentence& live, const EventSentence& stored) {
+void inheritFromStored(InvestigationEvent& live, const InvestigationEvent& stored) {
     if (live.fromMs > stored.fromMs + kSameEdgeMs) {
         live.fromMs = stored.fromMs;
         raiseToLowerBounds(live, stored);
@@ -109,56 +109,26 @@ void inheritFromStored(EventSentence& live, const EventSentence& stored) {
 }
 
 // The live event stays, so that it opens to its rebalances. False: it lacks some of them.
-bool completeFromStored(EventSentence& live, const EventSentence& stored) {
+bool completeFromStored(InvestigationEvent& live, const InvestigationEvent& stored) {
     if (live.rebalances == 0 || live.rebalances != stored.rebalances || live.fromMs > stored.fromMs + kSameEdgeMs) {
         return false;
     }
-    EventSentence complete = stored;
+    InvestigationEvent complete = stored;
     complete.isStored = false;
     complete.fromMs = live.fromMs;
     complete.toMs = live.toMs;
-    complete.firstRebalance = live.firstRebalance;
+    complete.rebalanceNumbers = live.rebalanceNumbers;
+    complete.findings = live.findings;
     complete.memberId = live.memberId;
-    complete.previous = live.previous;
-    complete.lastHarmless = live.lastHarmless;
     live = std::move(complete);
     return true;
 }
 
-bool isComparable(const EventSentence& event) {
-    return event.kind != EventKind::Other && (event.rebalances > 0 || event.cost.partitionMs.isKnown());
-}
-
-// As RunEvents compares the runs of one timeline. A comparison that needs no stored event stays as it is.
-void compareWithEarlier(EventSentence& event, std::span<const EventSentence> earlier) {
-    std::optional<ComparedEvent> previous;
-    std::optional<ComparedEvent> lastHarmless;
-    bool involvesStored = event.isStored;
-    for (const EventSentence& other : earlier) {
-        if (other.kind != event.kind || !isComparable(other)) {
-            continue;
-        }
-        const ComparedEvent compared{.fromMs = other.fromMs, .partitionMs = other.cost.partitionMs};
-        involvesStored = involvesStored || other.isStored;
-        if (other.severity == Severity::Note && previous) {
-            lastHarmless = compared;
-        }
-        previous = previous.value_or(compared);
-        if (other.severity == Severity::Note) {
-            break;
-        }
-    }
-    if (involvesStored) {
-        event.previous = previous;
-        event.lastHarmless = lastHarmless;
-    }
-}
-
 }  // namespace
 
-std::vector<EventSentence> storedForm(std::span<const EventSentence> events, std::int64_t lastSeenMs) {
-    std::vector<EventSentence> stored;
-    for (EventSentence event : events) {
+std::vector<InvestigationEvent> storedForm(std::span<const InvestigationEvent> events, std::int64_t lastSeenMs) {
+    std::vector<InvestigationEvent> stored;
+    for (InvestigationEvent event : events) {
         if (event.isTransient || event.fromMs <= 0 || isUndated(event.fromMs)) {
             continue;
         }
@@ -170,7 +140,10 @@ std::vector<EventSentence> storedForm(std::span<const EventSentence> events, std
         }
         event.toMs = std::max(event.fromMs, event.toMs);
         event.isStored = true;
-        event.firstRebalance = 0;
+        event.needsAttention = false;
+        event.findings.clear();
+        event.runStartsMs.clear();
+        event.rebalanceNumbers.clear();
         event.memberId.clear();
         event.previous.reset();
         event.lastHarmless.reset();
@@ -180,20 +153,20 @@ std::vector<EventSentence> storedForm(std::span<const EventSentence> events, std
     return stored;
 }
 
-std::vector<EventSentence> withStoredEvents(std::vector<EventSentence> live, const StoredEvents& stored) {
-    std::vector<EventSentence> events;
-    std::vector<const EventSentence*> fragments;
-    for (const EventSentence& event : stored.events) {
+std::vector<InvestigationEvent> withStoredEvents(std::vector<InvestigationEvent> live, const StoredEvents& stored) {
+    std::vector<InvestigationEvent> events;
+    std::vector<const InvestigationEvent*> fragments;
+    for (const InvestigationEvent& event : stored.events) {
         if (isWithdrawn(event, stored, live)) {
             continue;
         }
-        std::vector<EventSentence*> matches;
-        for (EventSentence& other : live) {
+        std::vector<InvestigationEvent*> matches;
+        for (InvestigationEvent& other : live) {
             if (isSameEvent(event, other)) {
                 matches.push_back(&other);
             }
         }
-        EventSentence* const only = matches.size() == 1 ? matches.front() : nullptr;
+        InvestigationEvent* const only = matches.size() == 1 ? matches.front() : nullptr;
         if (!matches.empty() && !knowsMoreThan(event, matches)) {
             if (only != nullptr) {
                 inheritFromStored(*only, event);
@@ -203,17 +176,13 @@ std::vector<EventSentence> withStoredEvents(std::vector<EventSentence> live, con
             fragments.insert(fragments.end(), matches.begin(), matches.end());
         }
     }
-    for (EventSentence& event : live) {
+    for (InvestigationEvent& event : live) {
         if (std::ranges::find(fragments, &event) == fragments.end()) {
             events.push_back(std::move(event));
         }
     }
     sortNewestFirst(events);
-    for (std::size_t at = 0; at < events.size() && !stored.events.empty(); ++at) {
-        if (isComparable(events[at])) {
-            compareWithEarlier(events[at], std::span(events).subspan(at + 1));
-        }
-    }
+    addComparisons(events);
     return events;
 }
 
