@@ -14,7 +14,7 @@
 namespace brokerscope {
 namespace {
 
-using PartKind = EventPart::Kind;
+using EventPartKind = EventPart::Kind;
 
 // Sources date one moment this differently.
 constexpr std::int64_t kPartClockErrorMs = 2'000;
@@ -26,7 +26,8 @@ bool haveCommonPartition(const std::set<PartitionIndex>& some, const std::set<Pa
 }
 
 bool isOffsetsPart(const EventPart& part) {
-    return part.kind == PartKind::OffsetsMark || part.kind == PartKind::TopicMark || part.state == LagState::Unassigned;
+    return part.kind == EventPartKind::OffsetsMark || part.kind == EventPartKind::TopicMark ||
+           part.state == LagState::Unassigned;
 }
 
 // A note stands for a state of the group, so it is neither stored nor listed among all groups.
@@ -37,7 +38,7 @@ EventPart partOfFinding(const Finding& finding, const FindingSpan& first) {
         const TopicRecordPlace& record = finding.blockingRecords.front();
         summary = fmt::format("{}-{} at offset {}", record.topic, record.partition, record.offset);
     }
-    return {.kind = PartKind::Finding,
+    return {.kind = EventPartKind::Finding,
             .event = {.fromMs = first.fromMs,
                       .toMs = first.toMs,
                       .message = conclusionOf(finding, finding.message),
@@ -92,12 +93,12 @@ PartLinks::PartLinks(const TimelineSnapshot& timeline, const GroupLag& lag, std:
     std::iota(m_leaders.begin(), m_leaders.end(), std::size_t{0});  // NOLINT(modernize-use-ranges): libc++ lacks it
     findHarmfulRuns();
     for (std::size_t at = m_runs->list.size(); at < m_parts.size(); ++at) {
-        if (m_parts[at].kind == PartKind::Lag) {
+        if (m_parts[at].kind == EventPartKind::Lag) {
             linkLag(at);
             m_lagParts.push_back(at);
         } else if (m_parts[at].event.kind == EventKind::Reset) {
             linkReset(at);
-        } else if (m_parts[at].kind == PartKind::TopicMark) {
+        } else if (m_parts[at].kind == EventPartKind::TopicMark) {
             const std::int64_t timeMs = m_parts[at].event.fromMs;
             std::ranges::for_each(runsBehindOffsets(timeMs - kEpisodePartMs, timeMs + kEpisodePartMs, false),
                                   [&](std::size_t run) { join(run, at); });
@@ -200,7 +201,7 @@ void PartLinks::linkLag(std::size_t lag) {
     }
     for (std::size_t at = m_runs->list.size(); at < lag; ++at) {
         const EventPart& other = m_parts[at];
-        const bool isItsCause = other.kind == PartKind::TopicMark && part.state == LagState::Unassigned;
+        const bool isItsCause = other.kind == EventPartKind::TopicMark && part.state == LagState::Unassigned;
         if (other.overlaps(part.event.fromMs - kPartClockErrorMs, part.event.toMs) &&
             (isItsCause || haveCommonPartition(other.partitions, part.partitions))) {
             join(at, lag);
@@ -345,7 +346,7 @@ void PartLinks::addUnownedPauses(const UnreadPartitions& unread) {
         if (period.fromMs < period.toMs && ownerOf(period) == m_parts.size()) {
             m_leaders.push_back(m_parts.size());
             m_parts.push_back(
-                {.kind = PartKind::Finding,
+                {.kind = EventPartKind::Finding,
                  .event = {
                      .fromMs = period.fromMs, .toMs = period.toMs, .isRoutine = true, .caption = "Not consumed"}});
         }
@@ -364,7 +365,8 @@ std::size_t PartLinks::ownerOf(const UnreadPeriod& period) const {
         return run;
     }
     const auto other = std::ranges::find_if(m_parts, [&period](const EventPart& part) {
-        return part.kind == PartKind::Finding && !part.event.isTransient && part.overlaps(period.fromMs, period.toMs);
+        return part.kind == EventPartKind::Finding && !part.event.isTransient &&
+               part.overlaps(period.fromMs, period.toMs);
     });
     return static_cast<std::size_t>(other - m_parts.begin());
 }

@@ -77,7 +77,10 @@ ConcludedEvents GroupEvents::eventsOf(const std::string& group, const Investigat
 std::optional<InvestigationEvent> GroupEvents::presentEvent() const {
     const auto rank = [](const InvestigationEvent& event) {
         const bool lasts = event.toMs == kStillGoing && event.needsAttention;
-        return std::tuple(lasts, lasts && !event.group.empty(), lasts ? event.severity : Severity::Note,
+        // The one note that explains why records wait now.
+        const bool isRestoring = event.toMs == kStillGoing && !event.needsAttention && !event.findings.empty() &&
+                                 event.findings.front()->code == "TASK_RESTORING";
+        return std::tuple(lasts, lasts && !event.group.empty(), lasts ? event.severity : Severity::Note, isRestoring,
                           !event.isStored, !event.isTransient, event.fromMs);
     };
     const ConcludedEvents& events = m_table.allEvents();

@@ -181,6 +181,14 @@ protected:
         }
     }
 
+    bool isInAnEvent(const Finding& finding) {
+        const auto isIt = [&finding](const SharedFinding& one) { return *one == finding; };
+        const auto hasIt = [&isIt](const InvestigationEvent& event) {
+            return std::ranges::any_of(event.findings, isIt);
+        };
+        return std::ranges::any_of(m_groups.details().events().allEvents(), hasIt);
+    }
+
     void checkGroups(const FindingList& printed, bool followsLinks) {
         m_window.showPage(Page::Groups);
         for (const GroupListing& listing : *m_groups.feed()->snapshot().groups) {
@@ -196,12 +204,7 @@ protected:
             m_groups.chooseGroup(QString::fromStdString(listing.group));
             const std::vector<Finding> known = m_groups.feed()->snapshot().findingsOf(listing.group);
             for (const Finding& finding : known) {
-                const auto hasIt = [&finding](const InvestigationEvent& event) {
-                    return std::ranges::any_of(event.findings, [&finding](const auto& one) { return *one == finding; });
-                };
-                EXPECT_TRUE(!finding.subject.group ||
-                            std::ranges::any_of(m_groups.details().events().allEvents(), hasIt))
-                    << finding.code;
+                EXPECT_TRUE(!finding.subject.group || isInAnEvent(finding)) << finding.code;
             }
             expectSame(known, ofGroup);
             if (followsLinks && !ofGroup.empty()) {
@@ -266,7 +269,11 @@ TEST_F(SameFindings, InEveryViewOfEveryScenario) {
 TEST_F(SameFindings, TheLinksOfLostOffsetsLeadToThatPartitionsOffset) {
     openSource(m_window, {QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/proxy/scenarios/problem-offsets-lost.pcap.xz")},
                Page::Groups);
-    ASSERT_TRUE(becomesTrue([this] { return !m_groups.details().finding().code.empty(); }));
+    const auto& events = m_groups.details().events();
+    ASSERT_TRUE(becomesTrue(
+        [&events] { return std::ranges::any_of(events.allEvents(), &InvestigationEvent::needsAttention); }));
+    const InvestigationEvent lost = *std::ranges::find_if(events.allEvents(), &InvestigationEvent::needsAttention);
+    m_groups.groupEvents().select(lost);
     const Finding finding = m_groups.details().finding();
     ASSERT_EQ(finding.code, "OFFSETS_LOST");
     Q_EMIT m_groups.details().links().clicked(FindingLinks::Link::Evidence);

@@ -88,6 +88,14 @@ SelectionDetails failureDetails(const TimelineSnapshot& timeline, const Investig
 
 // A finding comes last, since it may cite another of its episodes.
 std::optional<EventEvidence> evidenceOfEvent(const TimelineSnapshot& timeline, const InvestigationEvent& event) {
+    // The line of a log that names the cause says more than its effects.
+    if (!event.findings.empty()) {
+        const Finding& cause = *event.findings.front();
+        const Citation* cited = mainCitation(cause);
+        if (cited != nullptr && !cause.lines.empty() && cause.timeMs <= event.toMs) {
+            return cited->place;
+        }
+    }
     std::vector<EventEvidence> places;
     if (const auto failures = failuresIn(timeline, event); !failures.empty()) {
         places = failures.front()->evidence;
