@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-namespace CLI {
+namespace CLI {  // NOLINT(readability-identifier-naming): the name in CLI11
 class Option;
 }
 

@@ -5,6 +5,7 @@
 #include "core/investigation/events/part_links.h"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 namespace brokerscope {
