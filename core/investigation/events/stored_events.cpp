@@ -120,6 +120,7 @@ bool completeFromStored(InvestigationEvent& live, const InvestigationEvent& stor
     complete.rebalanceNumbers = live.rebalanceNumbers;
     complete.findings = live.findings;
     complete.memberId = live.memberId;
+    complete.needsAttention = live.needsAttention;
     live = std::move(complete);
     return true;
 }

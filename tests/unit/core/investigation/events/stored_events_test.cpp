@@ -62,6 +62,14 @@ TEST(StoredEvents, AnEventThatIsDerivedFromLessKeepsItsExactCost) {
                 ::testing::ElementsAre(deploymentAt(0, 70)));
 }
 
+TEST(StoredEvents, AnEventThatIsCompletedFromItsRowStillNeedsAttention) {
+    InvestigationEvent whole = deploymentAt(0, 70);
+    whole.needsAttention = true;
+    InvestigationEvent fromRecords = whole;
+    fromRecords.cost.partitionMs.bound = Figure::Bound::AtMost;
+    EXPECT_THAT(withStoredEvents({fromRecords}, storedEarlier({whole})), ::testing::ElementsAre(whole));
+}
+
 TEST(StoredEvents, TheDepartureThatBeganAnOutageDoesNotReplaceIt) {
     InvestigationEvent outage = episodeAt(0, kStillGoing, "unassigned");
     outage.kind = EventKind::Outage;
